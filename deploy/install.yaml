@@ -2353,7 +2353,9 @@ spec:
                 type: object
               allowedNamespaces:
                 description: 'The other namespaces that may use this resource, by
-                  reference or by ID: those in `names` or matching `selector`.'
+                  reference or by ID: those in `names` or matching `selector`. For
+                  an AccessPolicy or AccessGroup, only tenants need an entry, unless
+                  the account admits every namespace and this field is set.'
                 properties:
                   from:
                     description: '`All` allows every namespace. `Selector` requires
@@ -2429,7 +2431,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'allowedNamespaces: must have names or selector; set one
-                    of them, or omit allowedNamespaces to allow only this namespace'
+                    of them, or omit allowedNamespaces'
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: 'from: Selector needs selector, and All allows neither
                     names nor selector; correct or omit from'
@@ -4271,7 +4273,9 @@ spec:
                 type: object
               allowedNamespaces:
                 description: 'The other namespaces that may use this resource, by
-                  reference or by ID: those in `names` or matching `selector`.'
+                  reference or by ID: those in `names` or matching `selector`. For
+                  an AccessPolicy or AccessGroup, only tenants need an entry, unless
+                  the account admits every namespace and this field is set.'
                 properties:
                   from:
                     description: '`All` allows every namespace. `Selector` requires
@@ -4347,7 +4351,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'allowedNamespaces: must have names or selector; set one
-                    of them, or omit allowedNamespaces to allow only this namespace'
+                    of them, or omit allowedNamespaces'
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: 'from: Selector needs selector, and All allows neither
                     names nor selector; correct or omit from'
@@ -4772,7 +4776,9 @@ spec:
                 type: object
               allowedNamespaces:
                 description: 'The other namespaces that may use this resource, by
-                  reference or by ID: those in `names` or matching `selector`.'
+                  reference or by ID: those in `names` or matching `selector`. For
+                  an AccessPolicy or AccessGroup, only tenants need an entry, unless
+                  the account admits every namespace and this field is set.'
                 properties:
                   from:
                     description: '`All` allows every namespace. `Selector` requires
@@ -4848,7 +4854,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'allowedNamespaces: must have names or selector; set one
-                    of them, or omit allowedNamespaces to allow only this namespace'
+                    of them, or omit allowedNamespaces'
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: 'from: Selector needs selector, and All allows neither
                     names nor selector; correct or omit from'
@@ -6755,7 +6761,9 @@ spec:
                 type: object
               allowedNamespaces:
                 description: 'The other namespaces that may use this resource, by
-                  reference or by ID: those in `names` or matching `selector`.'
+                  reference or by ID: those in `names` or matching `selector`. For
+                  an AccessPolicy or AccessGroup, only tenants need an entry, unless
+                  the account admits every namespace and this field is set.'
                 properties:
                   from:
                     description: '`All` allows every namespace. `Selector` requires
@@ -6831,7 +6839,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'allowedNamespaces: must have names or selector; set one
-                    of them, or omit allowedNamespaces to allow only this namespace'
+                    of them, or omit allowedNamespaces'
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: 'from: Selector needs selector, and All allows neither
                     names nor selector; correct or omit from'
@@ -14474,7 +14482,9 @@ spec:
                 type: object
               allowedNamespaces:
                 description: 'The other namespaces that may use this resource, by
-                  reference or by ID: those in `names` or matching `selector`.'
+                  reference or by ID: those in `names` or matching `selector`. For
+                  an AccessPolicy or AccessGroup, only tenants need an entry, unless
+                  the account admits every namespace and this field is set.'
                 properties:
                   from:
                     description: '`All` allows every namespace. `Selector` requires
@@ -14550,7 +14560,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'allowedNamespaces: must have names or selector; set one
-                    of them, or omit allowedNamespaces to allow only this namespace'
+                    of them, or omit allowedNamespaces'
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: 'from: Selector needs selector, and All allows neither
                     names nor selector; correct or omit from'
@@ -23797,12 +23807,13 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules
-                  in other namespaces use this Zone through `zoneRef.namespace`. One
-                  entry must allow both their namespace and their hostname. The entries
-                  also admit the hostnames of AccessApplications. If unset, only the
-                  Zone's own namespace can use it. With `--share-zones`, a namespace
-                  that may use the Zone's account needs no entry, unless it is a tenant.
+                description: Lets a tenant's DNSRecords, WorkerRoutes, custom domains
+                  and EmailRoutingRules use this Zone through `zoneRef.namespace`.
+                  One entry must allow both their namespace and their hostname. The
+                  entries also admit the hostnames of AccessApplications. A namespace
+                  that is no tenant and may use the Zone's account needs no entry.
+                  If the account admits every namespace, this list still refuses a
+                  new `zoneRef` that it does not allow.
                 items:
                   properties:
                     hostnames:

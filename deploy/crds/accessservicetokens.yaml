@@ -72,7 +72,7 @@ spec:
                 - name
                 type: object
               allowedNamespaces:
-                description: "The other namespaces that may use this resource, by reference or by ID: those in `names` or matching `selector`."
+                description: "The other namespaces that may use this resource, by reference or by ID: those in `names` or matching `selector`. For an AccessPolicy or AccessGroup, only tenants need an entry, unless the account admits every namespace and this field is set."
                 properties:
                   from:
                     description: "`All` allows every namespace. `Selector` requires `selector`, and can be omitted."
@@ -137,7 +137,7 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: "allowedNamespaces: must have names or selector; set one of them, or omit allowedNamespaces to allow only this namespace"
+                - message: "allowedNamespaces: must have names or selector; set one of them, or omit allowedNamespaces"
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: "from: Selector needs selector, and All allows neither names nor selector; correct or omit from"
                   rule: "!has(self.from) || (self.from == 'All' ? !has(self.names) && !has(self.selector) : has(self.selector))"

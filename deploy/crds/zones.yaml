@@ -79,7 +79,7 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. If unset, only the Zone's own namespace can use it. With `--share-zones`, a namespace that may use the Zone's account needs no entry, unless it is a tenant.
+                description: Lets a tenant's DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. A namespace that is no tenant and may use the Zone's account needs no entry. If the account admits every namespace, this list still refuses a new `zoneRef` that it does not allow.
                 items:
                   properties:
                     hostnames:

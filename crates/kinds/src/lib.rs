@@ -16,6 +16,7 @@ pub mod permission_names;
 pub mod reason;
 mod reason_macro;
 pub mod resource;
+pub mod retry;
 pub mod secret_input;
 pub mod spelling;
 pub mod table;

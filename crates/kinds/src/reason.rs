@@ -4,23 +4,7 @@
 use serde::Serialize;
 
 use crate::reason_macro::{reasons, stalls};
-
-/// The retry policy of a reason: when the resource is reconciled again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub enum Retry {
-    /// No retry is needed. Only drift checks and the periodic resync reconcile the resource again.
-    None,
-    /// Waiting for another Kubernetes object. Reconciled when that object changes, and once a minute as a fallback.
-    Wait,
-    /// Waiting for a change in Cloudflare, which cannot be watched. Polled after a minute and then at growing
-    /// intervals, and reconciled immediately when another resource makes the awaited change.
-    Look,
-    /// Retrying cannot help until the spec, the credentials or the state in Cloudflare change. Only the periodic resync
-    /// retries it.
-    Rejected,
-    /// A transient failure, retried with increasing backoff.
-    Fault,
-}
+use crate::retry::Retry;
 
 reasons! {
     /// The object in Cloudflare matches the spec.
@@ -44,7 +28,8 @@ reasons! {
     HandedOff => None,
     /// Event: a deleted resource or route left something in Cloudflare, because another cluster holds it. If that cluster
     /// is gone, run `kflare clusters forget`. On a new DNSRecord: a lost cluster's record of that name and type still answers.
-    /// On a route: its rule stays in another tunnel too, because a LoadBalancer sends the host there.
+    /// On a route: its rule stays in another tunnel too, because a LoadBalancer sends the host there. In a Namespace that is
+    /// being deleted: kflare has kept the object instead of waiting, and `kflare check` lists it.
     ObjectKept => None,
     /// Event: a deletion, or an edit that removes a login, went ahead although the deletion guards could not check
     /// everything that it affects. The message names what the token may not read. Add those permissions for the next time.
@@ -95,7 +80,8 @@ reasons! {
     /// both into the scope of one operator.
     NotWatched => Wait,
     /// The Zone is in another namespace, and its `spec.allowedReferences` does not allow this namespace to use the
-    /// hostname. Ask the Zone's administrator to add both.
+    /// hostname. Ask the Zone's administrator to add both. Only a tenant needs that, or a new `zoneRef` to a Zone that has
+    /// the field in an account that admits every namespace.
     ZoneReferenceNotAllowed => Rejected,
     /// The referenced Zone does not exist. Create it, or correct `spec.zoneRef`. For a route, the token sees no zone for its host.
     ZoneNotFound => Wait,
@@ -134,8 +120,8 @@ reasons! {
     /// every 30 seconds.
     WorkerNotFound => Wait,
     /// The spec names a Worker that a WorkerScript in another namespace manages. Move the resource to that namespace, or
-    /// name another Worker. Or it uses an Access policy, group, token or provider of another namespace: ask its administrator to
-    /// add your namespace to its `spec.allowedNamespaces`. Or it names a list of redirects that its namespace does not manage.
+    /// name another Worker. Or it uses an Access policy, group, token or provider that is closed to this namespace: ask its
+    /// administrator to add your namespace to its `spec.allowedNamespaces`. Or it names a list of redirects that its namespace does not manage.
     ReferenceNotAllowed => Wait,
     /// The referenced KVNamespace does not exist. Create it in the resource's namespace.
     KVNamespaceNotFound => Wait,
@@ -248,8 +234,8 @@ reasons! {
     ClientSecretNotFound => Wait,
     /// The Secret in `spec.clientSecretRef` lacks the key. Add the key or correct the spec.
     ClientSecretKeyMissing => Wait,
-    /// The resource is being deleted, but other resources still use it, or the deletion would destroy something that does
-    /// not belong to it alone. The message names what is affected, and how to finish the deletion.
+    /// The resource is being deleted, but other resources still use it, or the deletion would destroy data, or something
+    /// that does not belong to it alone. The message names what is affected, and how to finish the deletion.
     InUse => Wait,
     /// The R2Bucket is being deleted, but the bucket still holds objects, which kflare never deletes. Empty the bucket,
     /// or annotate the resource with `kflare.dev/deletion-policy: retain`.

@@ -57,7 +57,8 @@ pub(crate) use {reasons, stalls};
 
 #[cfg(test)]
 mod tests {
-    use crate::reason::{Reason, Retry};
+    use crate::reason::Reason;
+    use crate::retry::Retry;
 
     #[test]
     fn a_reason_that_resolves_without_the_user_does_not_stall() {

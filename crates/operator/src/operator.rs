@@ -231,7 +231,6 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let mut index = config.routing.clone().map(Index::new);
     if let Some(index) = &mut index {
         index.settings.deletion_guards = !config.settings.skips_deletion_guards;
-        index.settings.protects_data = config.settings.protects_data;
         index.settings.default_deletion = config.default_deletion;
         index.settings.rename_grace = config.settings.rename_grace;
         index.settings.has_registry = config.registry.is_some();
@@ -411,6 +410,7 @@ fn context(
         shared: Arc::clone(shared),
         credentials: Credentials::new(kube.clone(), timeout, Some(SeenTokens::default())),
         old_lease: Lease::unneeded(),
+        lease: config.lease.clone(),
         sender,
         registrar: config.registry.clone().map(|it| Registrar::new(it, config.settings.observes_only)),
         effects: Effects::Sent(Box::new(status)),

@@ -362,3 +362,19 @@ pub const PUBLISHERS_WAIT: Duration = Duration::from_secs(30);
 
 /// Maximum number of paths of one host that `kflare check --visit` requests. Each may wake an application.
 pub const VISITED_PATHS_MAX: usize = 10;
+
+/// How long a deletion in a Namespace that is being deleted waits for a person. It is longer than the grace period and the
+/// shutdown of Pods, and short enough for a revert to restore the hosts within five minutes.
+pub const TEARDOWN_WAIT: Duration = Duration::from_secs(120);
+
+/// The pause between two checks of such a deletion after that time, while it waits for something that ends by itself.
+pub const TEARDOWN_RECHECK: Duration = Duration::from_secs(30);
+
+/// The most kept objects that the Lease remembers. They then take a quarter of the 256 KiB that its annotations may have.
+pub const KEPT_OBJECTS_MAX: usize = 200;
+
+/// How long Cloudflare may show the connections of Pods that kflare has removed. Later ones belong to another cloudflared.
+pub const CONNECTIONS_LINGER_MAX: Duration = Duration::from_secs(300);
+
+/// The pause between two reads of such connections. Most end with the Pods' grace period of 30 seconds.
+pub const CONNECTIONS_RECHECK: Duration = Duration::from_secs(10);

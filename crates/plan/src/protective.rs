@@ -156,15 +156,21 @@ pub fn on_namespace(name: &str, labels: &BTreeMap<String, String>) -> impl Itera
 /// The key of a Namespace's UID among its [`namespace_labels`]. No label can have it.
 pub(crate) const NAMESPACE_UID: &str = " uid";
 
-/// Returns all that kflare keeps of a Namespace: its labels, and among them its UID and its protective annotations.
+/// Likewise, the key of its deletion timestamp.
+pub(crate) const NAMESPACE_DELETED: &str = " deleted";
+
+/// Returns all that kflare keeps of a Namespace: its labels, and among them its UID, its deletion timestamp and its protective
+/// annotations.
 #[must_use]
 pub fn namespace_labels(namespace: Meta) -> BTreeMap<String, String> {
     let uid = (!namespace.uid.is_empty()).then(|| (NAMESPACE_UID.to_owned(), namespace.uid));
+    let deleted = namespace.deletion_timestamp.map(|time| (NAMESPACE_DELETED.to_owned(), time.to_string()));
     let annotations = namespace.annotations.into_iter();
     let kept = annotations.filter(|(key, value)| !recognized(("annotation", key, value), None).is_empty());
     kept.map(|(key, value)| (format!("{ANNOTATION}{key}"), value))
         .chain(namespace.labels)
         .chain(uid)
+        .chain(deleted)
         .collect()
 }
 
@@ -177,8 +183,7 @@ fn recognized((field, key, value): (&'static str, &str, &str), holder: Option<(&
     // This runs many times in each reconcile, so the keys that nearly every resource has are skipped first.
     if key.ends_with("-id")
         || key.contains("kubernetes.io/")
-        || [names::CREATING, names::ADOPTED, names::RECONCILE_AT, names::SPEC_STAMP, names::USED_BY]
-            .contains(&key)
+        || [names::CREATING, names::ADOPTED, names::RECONCILE_AT, names::SPEC_STAMP].contains(&key)
         || key == names::ADOPTION_POLICY && ["adopt", "adopt-or-create"].contains(&value)
     {
         return Vec::new();

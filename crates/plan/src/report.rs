@@ -24,7 +24,7 @@ use crate::model::{
     followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
-use crate::ownership::{claim, issued_secret, protection, registration, stored_form, successor};
+use crate::ownership::{claim, issued_secret, keeping, protection, registration, stored_form, successor};
 use crate::{limits, remarks, shape};
 
 /// Separates the message of a Ready resource from its warnings.
@@ -129,6 +129,7 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
         return Report {
             notice: successor::event(member)
                 .or_else(|| registration::event(member))
+                .or_else(|| keeping::event(member))
                 .or_else(|| remarks::still_public(snapshot, member)),
             ..silent(NextCheck::Forget)
         };
@@ -158,9 +159,11 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
             let message = "cannot build a required Cloudflare request; please report this bug with the log";
             final_report(snapshot, member, Some(Hold::new(Reason::InternalError, message)), now)
         }
-        Step::Reading | Step::Registry(_) | Step::Kubernetes(..) | Step::Cloudflare(..) => {
-            silent(NextCheck::Now(member.class))
-        }
+        Step::Reading
+        | Step::ReadingLease
+        | Step::Registry(_)
+        | Step::Kubernetes(..)
+        | Step::Cloudflare(..) => silent(NextCheck::Now(member.class)),
     };
     if !member.is_due && report.reason.is_some() && report.status.is_none() && progress.hold.is_none() {
         report.next = NextCheck::Unchanged;
@@ -306,8 +309,8 @@ fn record_conditions(
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
     let (ready, reason, mut message) = match hold {
-        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark, deletion)),
-        None => ("True", member.kind.ready, synced(member, remark, deletion)),
+        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark)),
+        None => ("True", member.kind.ready, synced(member, remark)),
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
@@ -341,6 +344,9 @@ fn record_conditions(
     };
     let others = other_conditions(member, hold, (&warnings, standby), now, |name| condition(name, "True"));
     set_conditions(status, condition(names::READY, ready), others);
+    if hold.is_some() {
+        keeping::note_wait(member, deletion, status, now);
+    }
     let old_message = old.condition().and_then(|old| old["message"].as_str());
     let is_new_remark = remark
         .zip(old_message)
@@ -403,18 +409,12 @@ fn other_conditions(
     ]
 }
 
-fn synced(member: &Member, remark: Option<&str>, deletion: Deletion) -> String {
+fn synced(member: &Member, remark: Option<&str>) -> String {
     let synced = match member.kind.lifecycle {
         Lifecycle::Observed => "the API token is valid and can read the account".to_owned(),
         _ if policy::is_observed(member) => {
             format!("{} matches Cloudflare, and is only observed", member.kind.name)
         }
-        // It is the default, and so not a warning.
-        _ if let Some(loss) = policy::unprotected_data(member, deletion) => format!(
-            "{} is in sync with Cloudflare (deleting this resource destroys {loss}: see {} in docs/deletion.md)",
-            member.kind.name,
-            if member.registry.is_some() { "protectData" } else { "protectData and ownerID" }
-        ),
         _ => format!("{} is in sync with Cloudflare", member.kind.name),
     };
     remark.map_or_else(|| synced.clone(), |remark| format!("{synced}{BEFORE_WARNING}{remark}"))
@@ -429,7 +429,7 @@ pub fn warning(resource: &Resource) -> Option<&str> {
 }
 
 fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
-    use kinds::reason::Retry;
+    use kinds::retry::Retry;
     let Some(hold) = hold else {
         // A creating annotation that remains is removed once this status is written, or else after it has expired.
         let is_labelled = |id: &str| member.kind.identity.label.is_some() && claim::awaits_status(member, id);

@@ -40,6 +40,7 @@ pub struct Pages {
 enum Style {
     Page,
     Cursor,
+    First,
 }
 
 /// The result of reading all pages of a list.
@@ -99,6 +100,11 @@ impl Pages {
         Pages::start(request, 0, Style::Cursor)
     }
 
+    /// Starts a list of which only the first page is read. The result is incomplete if that has a cursor.
+    pub fn first_only(request: Request) -> Self {
+        Pages::start(request, 0, Style::First)
+    }
+
     fn start(request: Request, per_page: u32, style: Style) -> Self {
         Pages {
             request,
@@ -135,6 +141,10 @@ impl Pages {
                 self.next_page(count, fresh, &info)
             }
             Style::Cursor => self.next_cursor(&info),
+            Style::First => {
+                self.complete &= info.cursor.is_none();
+                None
+            }
         };
         if next.is_none() {
             let total = info.total_count.unwrap_or(0);

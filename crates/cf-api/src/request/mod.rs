@@ -17,7 +17,7 @@ use std::fmt::{self, Write as _};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "UPPERCASE")]
 pub enum Method {
-    /// Reads an object or a list. The only read-only method.
+    /// Reads an object or a list.
     Get,
     /// Creates an object, or runs an action.
     Post,
@@ -58,6 +58,9 @@ pub struct Request {
     /// The only fields of a large result that the caller needs, at any depth. The others are not parsed.
     #[serde(skip)]
     pub needed: Option<&'static [&'static str]>,
+    /// Whether it changes nothing although it is no GET, such as a `SELECT`.
+    #[serde(skip)]
+    pub is_read: bool,
 }
 
 /// The reason a request path cannot be built. The message omits the arguments, because they are untrusted input.
@@ -197,6 +200,7 @@ impl Request {
             generated: None,
             encoded: None,
             needed: None,
+            is_read: false,
         })
     }
 
@@ -248,7 +252,7 @@ impl Request {
 
     /// Returns true if the request may change something in Cloudflare.
     pub fn is_write(&self) -> bool {
-        self.method != Method::Get
+        self.method != Method::Get && !self.is_read
     }
 
     /// Returns the encoded path and query, relative to the base URL.

@@ -5,7 +5,6 @@ pub(crate) mod first_token;
 pub(crate) mod token_form;
 
 use kinds::hooks::domain_name;
-use kinds::table::Paging;
 use operator::reader::Reader;
 use plan::model::{ReadFault, ReadResponse, unexpected_response};
 use plan::shape::inventory::{ObjectList, ensure_permitted};
@@ -14,9 +13,6 @@ use serde_json::Value;
 /// The environment variable with the API token for `--no-cluster`. There is no flag for it, because other users of the
 /// machine can read a process's command line.
 pub(crate) const TOKEN: &str = "CLOUDFLARE_API_TOKEN";
-
-/// The page size for a kind that the operator never lists. It is the most that R2 allows.
-const PAGE_SIZE: u32 = 1_000;
 
 pub(crate) const NOT_ENABLED: i64 = 10_042;
 
@@ -35,8 +31,7 @@ pub(crate) fn is_in_zone(host: &str, zone: &str) -> bool {
 /// Reads all objects of a list.
 pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
     let (request, paging) = list.request().ok_or_else(unexpected_response)?;
-    let unlisted = list.kind.routes.list.is_none().then_some(Paging::Cursor(PAGE_SIZE));
-    let response = match paging.or(unlisted) {
+    let response = match paging {
         Some(paging) => {
             reader.list(&request, paging).await.map(|items| ReadResponse::Many { items, one_page: true })
         }

@@ -10,6 +10,7 @@ use k8s_openapi::api::apps::v1::Deployment;
 use kinds::{Key, names};
 use kube::Client;
 use operator::Config;
+use operator::cloudflare::budgets::Budgets;
 use plan::model::message::listed;
 use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
@@ -217,6 +218,8 @@ impl OperatorSettings {
         config.default_deletion = self.flags.default_deletion_policy.into();
         let (lacks_connector, flags) = (self.lacks(Controller::Connector), self.flags.ownership.settings());
         config.settings = Arc::new(plan::model::Settings { has_tenants, trusted, lacks_connector, ..flags });
+        config.lease = Key::new(&self.namespace, self.flags.scope.leader_election_id);
+        config.budgets = Arc::new(Budgets::new(self.flags.cloudflare_rate_limit));
         config.token_reload_file.clone_from(&self.flags.token_reload_file);
         self.flags.scope.apply(&mut config, &self.namespace);
         config

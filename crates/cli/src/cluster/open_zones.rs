@@ -15,8 +15,7 @@ pub(crate) fn warning(zone: &Resource) -> Option<String> {
     }
     Some(format!(
         "Zone {} lets every namespace use {}, so a tenant can create records that get their mail or certificates; name the \
-         namespaces in its spec.allowedReferences. With --share-zones (chart: shareZones), those that may use the account need \
-         no entry",
+         namespaces in its spec.allowedReferences. A namespace that is no tenant and may use the account needs no entry",
         zone.key(),
         listed(&hosts)
     ))

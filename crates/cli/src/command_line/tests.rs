@@ -56,7 +56,6 @@ fn run_takes_the_defaults_of_the_old_kflare() {
     assert_eq!(arguments.metrics.metrics_bind_address, ":8080");
     assert_eq!(arguments.health_probe_bind_address, ":8081");
     assert_eq!(arguments.reconcile_timeout, Duration::from_secs(300));
-    assert_eq!(arguments.drift_check_interval, Duration::ZERO);
     assert_eq!(arguments.default_deletion_policy, DeletionPolicy::Delete);
     assert_eq!(arguments.cloudflare_api_url, "https://api.cloudflare.com/client/v4");
     assert_eq!(arguments.log_format, LogFormat::Json);
@@ -233,6 +232,9 @@ fn a_flag_of_run_describes_the_operator_to_status() {
     let line = read("kflare status --protect-data --controllers=ingress,gateway --log-level debug").unwrap();
     let Command::Status(arguments) = line.command else { panic!("{line:?}") };
     let settings = crate::cluster::OperatorSettings::of_flags("", &arguments.operator.overrides, "").unwrap();
-    assert!(settings.flags.ownership.protect_data && settings.lacks(crate::flags::Controller::Resources));
+    assert!(
+        settings.flags.ownership.protect_data == Some(true)
+            && settings.lacks(crate::flags::Controller::Resources)
+    );
     assert!(!settings.lacks(crate::flags::Controller::Gateway));
 }

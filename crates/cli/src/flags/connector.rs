@@ -70,7 +70,7 @@ pub struct ConnectorArguments {
     pub cloudflared_extra_args: Vec<String>,
 
     /// Number of cloudflared Pods, or `external` to leave it to an autoscaler
-    #[arg(long, hide_short_help = true, env = "CLOUDFLARED_REPLICA_COUNT", value_name = "NUMBER", default_value = "1", value_parser = replicas)]
+    #[arg(long, hide_short_help = true, env = "CLOUDFLARED_REPLICA_COUNT", value_name = "NUMBER", default_value = "2", value_parser = replicas)]
     pub cloudflared_replica_count: Replicas,
 
     /// JSON file with resources, probes, volumes, the rollout strategy and other settings for cloudflared

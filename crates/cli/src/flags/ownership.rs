@@ -4,7 +4,7 @@ use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};
 use plan::model::settings::Settings;
 
-/// The flags that say what a deletion waits for, and what a resource may use or adopt.
+/// The flags that say what a deletion waits for, and what a resource may adopt.
 #[derive(Args, Debug)]
 pub struct OwnershipArguments {
     /// Make a deletion wait if it would destroy more than the resource's own object
@@ -14,26 +14,13 @@ pub struct OwnershipArguments {
     #[arg(long, hide_short_help = true, env = "DELETION_GUARDS", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "true", default_missing_value = "true", value_parser = BoolishValueParser::new())]
     pub deletion_guards: bool,
 
-    /// Make a deletion wait if applying the manifest again would not undo it
+    /// Make a deletion wait while the object has something that no manifest brings back
     ///
-    /// This covers stored data, such as a database's tables, and keys and IDs that others rely on. The annotation
-    /// kflare.dev/deletion-policy ends the wait for one resource. It also turns on --deletion-guards.
-    #[arg(long, hide_short_help = true, env = "PROTECT_DATA", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
-    pub protect_data: bool,
-
-    /// Let --protect-data also wait for an ID that kflare replaces by itself
-    ///
-    /// With false, it does not wait for a Tunnel whose cloudflared kflare runs, nor for an AccessApplication without
-    /// private destinations that a route names. The deletion guards still apply to both.
-    #[arg(long, hide_short_help = true, env = "PROTECT_MANAGED_IDS", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "true", default_missing_value = "true", value_parser = BoolishValueParser::new())]
-    pub protect_managed_ids: bool,
-
-    /// Let every namespace that may use an account use that account's Zones
-    ///
-    /// Such a namespace needs no entry in a Zone's spec.allowedReferences, because it could adopt the zone itself. A
-    /// tenant still needs one.
-    #[arg(long, hide_short_help = true, env = "SHARE_ZONES", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
-    pub share_zones: bool,
+    /// Examples are the tables of a database, and a service token that has been used. The annotation
+    /// kflare.dev/deletion-policy ends the wait for one resource. Defaults to the value of --deletion-guards, and true
+    /// also turns those on.
+    #[arg(long, hide_short_help = true, env = "PROTECT_DATA", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_missing_value = "true", value_parser = BoolishValueParser::new())]
+    pub protect_data: Option<bool>,
 
     /// Adopt existing objects that already equal their spec, without an annotation
     ///
@@ -46,11 +33,10 @@ pub struct OwnershipArguments {
 impl OwnershipArguments {
     /// Returns the default settings with these flags applied.
     pub(crate) fn settings(&self) -> Settings {
+        let protects_data = self.protect_data.unwrap_or(self.deletion_guards);
         Settings {
-            skips_deletion_guards: !(self.deletion_guards || self.protect_data),
-            protects_data: self.protect_data,
-            skips_managed_ids: !self.protect_managed_ids,
-            shares_zones: self.share_zones,
+            skips_deletion_guards: !(self.deletion_guards || protects_data),
+            skips_data_protection: !protects_data,
             adopts_identical: self.adopt_identical,
             ..Settings::default()
         }

@@ -76,7 +76,7 @@ pub struct RunArguments {
     ///
     /// A drift check finds changes made in Cloudflare outside kflare. The interval varies randomly by up to 10%. 0
     /// turns the checks off. Drift is then found at the resource's next reconcile, within ten hours.
-    #[arg(long, env = "DRIFT_CHECK_INTERVAL", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
+    #[arg(long, env = "DRIFT_CHECK_INTERVAL", value_name = "DURATION", default_value = "1h", value_parser = duration::parse)]
     pub drift_check_interval: Duration,
 
     /// Time between host checks
@@ -84,7 +84,7 @@ pub struct RunArguments {
     /// A host check compares each host's zone, record, login, tunnel and rule with Cloudflare, and reports the differences in
     /// metrics and Events. It repairs nothing. The flag also makes kflare watch EndpointSlices, to report Pods that are not
     /// ready. 0 turns both off.
-    #[arg(long, env = "HOST_CHECK_INTERVAL", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
+    #[arg(long, env = "HOST_CHECK_INTERVAL", value_name = "DURATION", default_value = "5m", value_parser = duration::parse)]
     pub host_check_interval: Duration,
 
     /// Default deletion policy
@@ -113,8 +113,8 @@ pub struct RunArguments {
     /// Time that a deleted resource's Cloudflare object waits for a successor
     ///
     /// If a resource with another name and the same spec is created in this time, it takes over the object. A successor
-    /// that already exists needs no wait. A deleted Ingress or HTTPRoute is served for this long too.
-    #[arg(long, hide_short_help = true, env = "RENAME_GRACE_PERIOD", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
+    /// that already exists needs no wait. A deleted Ingress or HTTPRoute is served for this long too. 0 deletes at once.
+    #[arg(long, hide_short_help = true, env = "RENAME_GRACE_PERIOD", value_name = "DURATION", default_value = "30s", value_parser = duration::parse)]
     pub rename_grace_period: Duration,
 
     /// Time between checks of each CloudflareAccount's token, or 0 to disable them
@@ -128,7 +128,13 @@ pub struct RunArguments {
     /// Maximum number of Cloudflare API calls per token in five minutes, or 0 for no limit
     ///
     /// Cloudflare allows 1200 for all tools of a user together. A CloudflareAccount's spec.rateLimit overrides the flag.
-    #[arg(long, hide_short_help = true, env = "CLOUDFLARE_RATE_LIMIT", value_name = "CALLS", default_value_t = cf_api::limits::OWN_LIMIT)]
+    #[arg(
+        long,
+        hide_short_help = true,
+        env = "CLOUDFLARE_RATE_LIMIT",
+        value_name = "CALLS",
+        default_value = "900"
+    )]
     pub cloudflare_rate_limit: u64,
 
     /// File whose content replaces --cloudflare-api-token whenever it changes
@@ -254,7 +260,7 @@ fn factor(text: &str) -> Result<f64, String> {
 const EXAMPLES: &str = "\
 Examples:
   # in a Pod, as the chart in deploy/charts/kflare runs it
-  kflare run --drift-check-interval 1h
+  kflare run
 
   # on your machine, against the cluster of your current context
   kflare run --log-format text --namespace kflare-system";

@@ -103,9 +103,8 @@ impl Process {
         // Neither proxies nor settings of an allocator: it runs as it is.
         command.env_clear();
         command.args(["--log-format", "text", "--timings-factor", &orders.factor.to_string()]);
-        if let Some(drift) = orders.drift {
-            command.args(["--drift-check-interval", &millis(drift.mul_f64(orders.factor))]);
-        }
+        let drift = orders.drift.map_or("0".to_owned(), |drift| millis(drift.mul_f64(orders.factor)));
+        command.args(["--drift-check-interval", &drift]);
         if orders.retain {
             command.args(["--default-deletion-policy", "retain"]);
         }

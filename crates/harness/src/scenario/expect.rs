@@ -98,6 +98,7 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
         Expectation::Snapshot(is_same) => snapshot(runner.snapshot.as_ref(), world.cloudflare(), *is_same),
         Expectation::SnapshotIds => same_ids(runner.snapshot.as_ref(), world.cloudflare()),
         Expectation::EmptyValues(allowed) => empty_values(&runner.window.empty_values, allowed),
+        Expectation::Kept(count) => kept(world, *count).await,
         Expectation::NoFinalizers => no_finalizers(world).await,
     }
 }
@@ -281,6 +282,19 @@ fn events(events: &[Value], object: &ObjectName, reason: &str, count: usize) -> 
         Ok(())
     } else {
         Err(format!("found {found} Events with this reason; all reasons: {}", reasons.join(", ")))
+    }
+}
+
+async fn kept<S: Environment>(world: &S, count: usize) -> Result<(), String> {
+    let leases = world.list("Lease").await?;
+    let annotations =
+        leases.iter().filter_map(|lease| lease["metadata"]["annotations"].as_object()).flatten();
+    let entries = annotations.filter(|(key, _)| key.starts_with(kinds::names::KEPT_OBJECT_PREFIX));
+    let found = Vec::from_iter(entries.filter_map(|(_, entry)| entry.as_str()));
+    if found.len() == count {
+        Ok(())
+    } else {
+        Err(format!("the Lease has {}: {}", found.len(), found.join(", ")))
     }
 }
 

@@ -398,4 +398,6 @@ pub enum Expectation {
     EmptyValues(Vec<String>),
     /// No object carries a finalizer of kflare.
     NoFinalizers,
+    /// The operator's Lease remembers this many kept objects.
+    Kept(usize),
 }

@@ -30,7 +30,9 @@ impl Transcript {
         settled: Settled,
         calls: &BTreeMap<(String, String), u64>,
     ) {
-        for ((method, route), count) in calls.iter().filter(|((method, _), _)| method != "GET") {
+        for ((method, route), count) in
+            calls.iter().filter(|((method, route), _)| sandbox::request_log::is_write(method, route))
+        {
             let times = if *count == 1 { String::new() } else { format!(" x{count}") };
             let _ = writeln!(self.text, "  cloudflare {method} {route}{times}");
         }

@@ -57,7 +57,6 @@ excuses! {
     Disabled: "a disabled resource was Ready while a resource that it refers to was not",
     BlockedAdoption: "an adoption was refused, because it would remove items or conditions that the spec omits",
     OmittedField: "a field that the spec omits had a value that kflare had not set for this resource",
-    BriefUse: "--protect-data could not tell whether kflare manages an ID, because its use was brief or had ended",
     // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",

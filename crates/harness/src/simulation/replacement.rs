@@ -177,7 +177,6 @@ fn is_state(annotation: &str) -> bool {
         names::DELETING,
         names::TUNNEL_TAKEN,
         names::KEPT_HOSTS,
-        names::USED_BY,
         names::RECONCILE_AT,
     ]
     .contains(&annotation)

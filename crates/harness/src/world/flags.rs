@@ -22,7 +22,7 @@ static ROUTING_KINDS: LazyLock<Vec<&kinds::Kind>> = LazyLock::new(|| {
         .collect()
 });
 
-/// Flags of `kflare run`. Unlike there, tokens are checked periodically only if an interval is set.
+/// Flags of `kflare run`. Unlike there, no check is periodic and no deletion has a grace period unless a time is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Flags {
     /// The flags that apply to every resource.
@@ -75,11 +75,12 @@ impl Flags {
         let flags = [
             ("observe-only", settings.observes_only.to_string()),
             ("deletion-guards", (!settings.skips_deletion_guards).to_string()),
-            ("protect-data", settings.protects_data.to_string()),
+            ("protect-data", (!settings.skips_data_protection).to_string()),
             ("adopt-identical", settings.adopts_identical.to_string()),
             ("rename-grace-period", millis(settings.rename_grace)),
             ("token-check-interval", millis(settings.token_check_interval)),
             ("token-expiry-warning", millis(settings.token_expiry_warning)),
+            ("host-check-interval", millis(self.host_check_interval.unwrap_or_default().mul_f64(factor))),
             ("secret-namespaces", list(&settings.secret_namespaces)),
             ("watch-namespaces", list(&self.watched)),
             (
@@ -100,16 +101,9 @@ impl Flags {
             .trusted
             .is_set()
             .then(|| ("trusted-namespaces", Vec::from_iter(settings.trusted.names()).join(",")));
-        // An earlier release does not know these flags either.
-        let managed_ids = settings.skips_managed_ids.then(|| ("protect-managed-ids", "false".to_owned()));
-        let share_zones = settings.shares_zones.then(|| ("share-zones", "true".to_owned()));
-        let host_check = self.host_check_interval.map(|interval| millis(interval.mul_f64(factor)));
         flags
             .into_iter()
-            .chain(host_check.map(|interval| ("host-check-interval", interval)))
             .chain(trusted)
-            .chain(managed_ids)
-            .chain(share_zones)
             .chain(registry)
             .map(|(name, value)| format!("--{name}={value}"))
             .chain(failover)

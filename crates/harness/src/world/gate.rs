@@ -7,8 +7,9 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use futures::{FutureExt, StreamExt};
-use http::{Method, Request};
+use http::Request;
 use http_body_util::{BodyExt, BodyStream, StreamBody};
+use sandbox::request_log;
 use sandbox::serve::ResponseBody;
 use tokio::sync::Notify;
 use tower::Service;
@@ -273,7 +274,7 @@ where
 
     fn call(&mut self, request: Request<B>) -> Self::Future {
         let is_lease = request.uri().path().contains("/leases");
-        let is_write = !matches!(*request.method(), Method::GET | Method::HEAD) && !is_lease;
+        let is_write = request_log::is_write(request.method().as_str(), request.uri().path()) && !is_lease;
         match self.gate.enter(self.side, is_write) {
             Passage::Open => {
                 let is_watched = is_write && self.side == Side::Cloudflare;
@@ -309,6 +310,7 @@ where
 
 #[cfg(test)]
 mod tests {
+    use http::Method;
     use std::convert::Infallible;
     use std::sync::atomic::{AtomicU64, Ordering};
 

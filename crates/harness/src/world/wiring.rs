@@ -121,7 +121,7 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
             pull_policy: "IfNotPresent".to_owned(),
             protocol: "auto".to_owned(),
             extra_args: Vec::new(),
-            replicas: Replicas::Fixed(1),
+            replicas: Replicas::Fixed(2),
             customization: None,
             owner: options.owned.then(|| OWNER.to_owned()),
             token_interval: plan::limits::TUNNEL_TOKEN_TTL,

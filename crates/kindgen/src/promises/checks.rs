@@ -36,19 +36,54 @@ fn sent_fields(table: &Table) -> impl Iterator<Item = &Field> {
 
 pub(super) fn deletion(list: &mut Checklist<'_>) {
     let table = &list.kind.table;
-    let fill = |scene: Scene<'_>| {
-        // A new object has no contents to lose, and kflare replaces the ID of a tunnel whose cloudflared it runs.
-        let is_replaceable =
-            table.contents.is_some() || scene.resource.object["spec"]["cloudflared"]["managed"] == true;
-        let wait = match &table.loses {
-            Some(loses) if !is_replaceable => {
-                scene.fill(include_str!("deletion_wait.in"), &[("loses", loses.clone())])
-            }
-            _ => String::new(),
-        };
-        scene.fill(include_str!("deletion.in"), &[("wait", wait)])
+    let (fill, loses) = (table.promises.fill.as_ref(), table.loses.clone().unwrap_or_default());
+    let deletion = |scene: &Scene<'_>, fill: String, waits: bool| {
+        let wait = scene.fill(include_str!("deletion_wait.in"), &[("loses", loses.clone())]);
+        scene.fill(
+            include_str!("deletion.in"),
+            &[("fill", fill), ("wait", if waits { wait } else { String::new() })],
+        )
     };
-    list.add("sample", Scene::usual(list).map(fill));
+    // Without a way to fill it, an object of a kind that loses something has that from the start.
+    let always_waits = table.loses.is_some() && fill.is_none();
+    list.add("sample", Scene::usual(list).map(|scene| deletion(&scene, String::new(), always_waits)));
+    // Cloudflare itself refuses to delete a bucket that is filled.
+    if let (Some(fill), Some(_)) = (fill, &table.loses) {
+        list.add("filled", Scene::usual(list).map(|scene| deletion(&scene, fill.join("\n"), true)));
+    }
+}
+
+pub(super) fn prune(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    if table.lifecycle != Lifecycle::Managed {
+        return;
+    }
+    let script = |mut scene: Scene<'_>| {
+        for manifest in scene.needs.manifests.iter_mut().chain([&mut scene.resource]) {
+            manifest.object["metadata"]["namespace"] = json!("shop");
+        }
+        let manifests = scene.needs.manifests.iter().chain([&scene.resource]);
+        let revert = Vec::from_iter(manifests.map(Manifest::apply)).join("\n");
+        let fill = table.promises.fill.as_deref().unwrap_or_default().join("\n");
+        let has_data = table.loses.is_some() || table.promises.fill.is_some();
+        let data = if has_data { scene.fill(include_str!("prune_data.in"), &[]) } else { String::new() };
+        let script =
+            scene.fill(include_str!("prune.in"), &[("fill", fill), ("revert", revert), ("data", data)]);
+        Vec::from_iter(script.lines().map(in_shop)).join("\n")
+    };
+    list.add("sample", Scene::usual(list).map(script));
+}
+
+/// Moves the object of a scenario command to the namespace `shop`.
+fn in_shop(line: &str) -> String {
+    match Vec::from_iter(line.splitn(3, ' '))[..] {
+        [command @ ("patch" | "annotate" | "delete" | "expect"), object, ref rest @ ..]
+            if object.contains('/') && !object.starts_with("namespace/") =>
+        {
+            format!("{command} {object} -n shop {}", rest.concat())
+        }
+        _ => line.to_owned(),
+    }
 }
 
 pub(super) fn held_deletion(list: &mut Checklist<'_>) {

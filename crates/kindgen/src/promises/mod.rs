@@ -30,7 +30,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 13] = [
+pub const PROMISES: [Promise; 14] = [
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",
@@ -84,8 +84,13 @@ pub const PROMISES: [Promise; 13] = [
     },
     Promise {
         name: "deletion",
-        rule: "A deletion waits only for what the kind `loses`, and the manifest can then be applied again",
+        rule: "A deletion waits only if the object has what the kind `loses`, and the manifest can then be applied again",
         derive: checks::deletion,
+    },
+    Promise {
+        name: "prune",
+        rule: "The deletion of a Namespace ends within three minutes, and a revert restores the resource with its data",
+        derive: checks::prune,
     },
     Promise {
         name: "held-deletion",

@@ -328,10 +328,8 @@ fn deletion(text: &mut String, project: &Project, kind: &Kind) {
         let _ = writeln!(text, "Deleting the object in Cloudflare {warning}.");
     }
     if let Some(loses) = &kind.table.loses {
-        let _ = writeln!(
-            text,
-            "With [`--protect-data`](../deletion.md#protect-data), the deletion waits if it would destroy {loses}."
-        );
+        let _ =
+            writeln!(text, "The deletion [waits](../deletion.md#protect-data) if it would destroy {loses}.");
     }
     if let Some(secret) = &kind.table.secret {
         let _ = writeln!(text, "The Secret named in `{}` cannot be deleted while in use.", secret.field);

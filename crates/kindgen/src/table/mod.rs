@@ -2,6 +2,7 @@
 //!
 //! The `check` module validates constraints across fields and tables. `docs/dev/kind-tables.md` documents the format.
 
+mod contents;
 mod field;
 mod issued;
 mod manager;
@@ -13,6 +14,7 @@ mod settings;
 
 use serde::Deserialize;
 
+pub use self::contents::{Contents, ContentsRead};
 pub use self::field::{
     Entries, Field, KeptMembers, ListType, Operation, OwnCall, OwnMethod, OwnRead, Sent, Type, Unset,
 };
@@ -87,8 +89,12 @@ pub struct Table {
     pub holds_data: bool,
     /// What `--protect-data` keeps a deletion from destroying.
     pub loses: Option<String>,
-    /// JSON pointer to a count that is 0 if the object has nothing to lose.
-    pub contents: Option<String>,
+    /// Where to look for that. Without an entry, every object has it.
+    #[serde(default)]
+    pub contents: Vec<Contents>,
+    /// Whether every namespace that may use the object's account may use it too, unless it is a tenant.
+    #[serde(default)]
+    pub open_to_account: bool,
     /// Whether the parent's deletion waits even if the token may not list these objects.
     #[serde(default)]
     pub must_be_read: bool,

@@ -17,6 +17,8 @@ pub struct Promises {
     pub requires: Option<String>,
     /// Scenario commands to run before the resource is applied.
     pub setup: Vec<String>,
+    /// Scenario commands that give the sample's object something that no manifest brings back.
+    pub fill: Option<Vec<String>>,
     /// A command that creates the object beforehand when another kind needs the sample, which then adopts it.
     pub existing: Option<String>,
     /// A patch with the optional fields that other resources depend on.

@@ -681,8 +681,9 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("removes the login from its hostnames, so that only an origin that checks tokens stays closed"),
     holds_data: false,
-    loses: Some("the audience tag that origins check"),
-    contents: None,
+    loses: Some("the protection of its private destinations"),
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -93,8 +93,15 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: Some("ends all logins through it, and discards its client secret and SCIM settings"),
     holds_data: false,
-    loses: Some("the provider's ID, client secret and SCIM settings"),
-    contents: None,
+    loses: Some("the SCIM secret, and the users and groups that SCIM has provisioned"),
+    contents: &[Contents {
+        read: ContentsRead::Value,
+        path: "/accounts/{parent}/access/identity_providers/{id}",
+        at: "/scim_config/enabled",
+        empty: &[],
+        optional: true,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

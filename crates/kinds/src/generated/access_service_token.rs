@@ -132,8 +132,15 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("invalidates its client ID and secret, which locks out every client that uses them"),
     holds_data: false,
-    loses: Some("the client ID and secret that clients use"),
-    contents: None,
+    loses: Some("the client ID and secret that a client has used"),
+    contents: &[Contents {
+        read: ContentsRead::Value,
+        path: "/accounts/{parent}/access/service_tokens/{id}",
+        at: "/last_seen_at",
+        empty: &[],
+        optional: true,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -121,7 +121,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("locks out every client that uses the token"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -89,7 +89,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: None,
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

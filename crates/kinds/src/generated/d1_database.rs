@@ -82,7 +82,14 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("destroys its data: every table and row in the database"),
     holds_data: true,
     loses: Some("the database's tables"),
-    contents: Some("/num_tables"),
+    contents: &[Contents {
+        read: ContentsRead::Tables,
+        path: "/accounts/{parent}/d1/database/{id}/query",
+        at: "",
+        empty: &[],
+        optional: false,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -159,7 +159,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: None,
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: true,
     list_name: None,
     permissions: Permissions {

@@ -82,7 +82,14 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("stops all forwarding to it, and the recipient would have to confirm it again"),
     holds_data: true,
     loses: Some("the confirmation by the recipient"),
-    contents: None,
+    contents: &[Contents {
+        read: ContentsRead::Value,
+        path: "/accounts/{parent}/email/routing/addresses/{id}",
+        at: "/verified",
+        empty: &[],
+        optional: true,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -140,7 +140,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("leaves the address's mail to the catch-all, or makes it bounce"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -82,7 +82,14 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("destroys its data: every key and value in the namespace"),
     holds_data: true,
     loses: Some("the namespace's keys and values"),
-    contents: None,
+    contents: &[Contents {
+        read: ContentsRead::List,
+        path: "/accounts/{parent}/storage/kv/namespaces/{id}/keys",
+        at: "",
+        empty: &[],
+        optional: false,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

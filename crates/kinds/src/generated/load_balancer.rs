@@ -160,7 +160,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("leaves its hostname to the DNS records, if there are any"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -101,7 +101,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("stops the ruleset, unless that empties the phase and Cloudflare runs the ruleset by default"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -73,7 +73,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("turns off all managed transforms of the zone, including those that the spec does not list"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -289,7 +289,23 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("destroys all its deployments and secrets, and frees its pages.dev name for anyone"),
     holds_data: true,
     loses: Some("the project's deployments and its pages.dev name"),
-    contents: None,
+    contents: &[
+        Contents {
+            read: ContentsRead::Value,
+            path: "/accounts/{parent}/pages/projects/{id}",
+            at: "/latest_deployment",
+            empty: &[],
+            optional: false,
+        },
+        Contents {
+            read: ContentsRead::Value,
+            path: "/accounts/{parent}/pages/projects/{id}",
+            at: "/canonical_deployment",
+            empty: &[],
+            optional: true,
+        },
+    ],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -104,7 +104,14 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("destroys its data: every message that has not been consumed"),
     holds_data: true,
     loses: Some("the queue's messages"),
-    contents: None,
+    contents: &[Contents {
+        read: ContentsRead::Value,
+        path: "/accounts/{parent}/queues/{id}/metrics",
+        at: "/backlog_count",
+        empty: &[],
+        optional: false,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

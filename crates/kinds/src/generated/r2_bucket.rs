@@ -81,6 +81,16 @@ pub(crate) static KIND: Kind = Kind {
             recheck: None,
         },
         ErrorRule {
+            on: &[Call::Create],
+            status: None,
+            code: Some(10073),
+            says: Some("same-name recreation is blocked"),
+            if_set: None,
+            reason: Reason::APIError,
+            advice: Some("a bucket of this name was just deleted, and the name will be free shortly; kflare will retry"),
+            recheck: Some(std::time::Duration::from_secs(20)),
+        },
+        ErrorRule {
             on: &[Call::Delete],
             status: None,
             code: Some(10008),
@@ -114,7 +124,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one"),
     holds_data: true,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -105,8 +105,15 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: None,
     holds_data: false,
-    loses: Some("the ID and token that connectors and DNS records use"),
-    contents: None,
+    loses: Some("the ID and token that a connected cloudflared uses"),
+    contents: &[Contents {
+        read: ContentsRead::Value,
+        path: "/accounts/{parent}/cfd_tunnel/{id}",
+        at: "/status",
+        empty: &["inactive", "down"],
+        optional: false,
+    }],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

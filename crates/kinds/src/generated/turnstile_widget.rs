@@ -82,7 +82,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("invalidates its site key and secret, which breaks every form that uses them"),
     holds_data: false,
     loses: Some("the site key and secret that forms use"),
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -133,7 +133,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("also deletes the hostname's DNS record, but not its certificate"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -412,7 +412,8 @@ pub(crate) static KIND: Kind = Kind {
     deletion_warning: Some("also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare"),
     holds_data: false,
     loses: None,
-    contents: None,
+    contents: &[],
+    open_to_account: false,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -72,8 +72,24 @@ pub(crate) static KIND: Kind = Kind {
     errors: &[],
     deletion_warning: Some("also deletes everything in the zone, including settings, certificates and products that kflare has no kind for"),
     holds_data: true,
-    loses: Some("the zone's settings, certificates and name servers"),
-    contents: None,
+    loses: Some("the settings, certificates and name servers of a zone that has been active"),
+    contents: &[
+        Contents {
+            read: ContentsRead::Value,
+            path: "/zones/{id}",
+            at: "/activated_on",
+            empty: &[],
+            optional: false,
+        },
+        Contents {
+            read: ContentsRead::Value,
+            path: "/zones/{id}",
+            at: "/status",
+            empty: &["initializing", "pending"],
+            optional: false,
+        },
+    ],
+    open_to_account: true,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

@@ -81,8 +81,7 @@ pub const OWN_ANNOTATIONS: &[&str] = &[
 ];
 
 /// The default template for DNS record comments, in Go template syntax.
-pub const COMMENT_TEMPLATE: &str =
-    "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]";
+pub const COMMENT_TEMPLATE: &str = "managed by kflare, tunnel [{{.TunnelName}}]";
 
 /// Returns the `kflare.dev/` form of an annotation of STRRL's ingress controller, and any other key unchanged.
 #[must_use]

@@ -62,12 +62,6 @@ pub const SPEC_STAMP: &str = "kflare.dev/spec-stamp";
 /// Tunnel that an IngressClass references.
 pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 
-/// Annotation that outlasts the routes for which kflare has used an object's ID. On an AccessApplication it has the route,
-/// as `Kind/name`, and on a Tunnel [`FORMER_ROUTES`].
-pub const USED_BY: &str = "kflare.dev/used-by";
-/// The value of [`USED_BY`] on a Tunnel whose routes have been removed.
-pub const FORMER_ROUTES: &str = "former-routes";
-
 /// Annotation on kflare's Lease with the default tunnel's name from the flags and its ID, as `NAME=ID`.
 pub const DEFAULT_TUNNEL: &str = "kflare.dev/default-tunnel";
 
@@ -86,6 +80,9 @@ pub const HOST_CHECK: &str = "kflare.dev/host-check";
 
 /// Begins an annotation on kflare's Lease that says when this cluster last wrote to an ownership registry, as JSON.
 pub const REGISTRATION_PREFIX: &str = "kflare.dev/registration.";
+
+/// Begins an annotation on kflare's Lease that describes an object whose resource was let go, as JSON.
+pub const KEPT_OBJECT_PREFIX: &str = "kflare.dev/kept-object.";
 
 /// All annotations: first those that users set, then those that kflare sets.
 pub const ANNOTATIONS: &[&str] = &[
@@ -107,7 +104,6 @@ pub const ANNOTATIONS: &[&str] = &[
     issued::PREVIOUS_SECRET,
     TUNNEL_TAKEN,
     KEPT_HOSTS,
-    USED_BY,
 ];
 
 /// Label with which a Secret allows DNSRecords to publish its values. The value is `true`.
@@ -177,6 +173,9 @@ pub const FILTERS_APPLIED: &str = "FiltersApplied";
 pub const AWAITING_CONNECTOR: &str = "AwaitingConnector";
 /// The condition type of a resource that gives another cluster of its owner time to create and register its object.
 pub const AWAITING_PEER: &str = "AwaitingPeer";
+/// The condition type of a resource whose deletion has had to wait. It tells the policy `retain` that ends a wait from one
+/// that was set beforehand.
+pub const DELETION_HELD: &str = "DeletionHeld";
 /// The condition type of a CloudflareAccount whose ownership registry lists another living cluster of this owner.
 pub const HAS_PEERS: &str = "HasPeers";
 /// The condition type whose reason says what a resource's Ready message means, beyond the reason of Ready.

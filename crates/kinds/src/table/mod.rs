@@ -1,6 +1,7 @@
 //! [`Kind`] and its parts: a constant description of everything the reconciler needs to know about one kind. The values
 //! are generated from the kind tables in `kinds/*.toml`. Logic that a table cannot express is in [`Hooks`].
 
+mod contents;
 mod field;
 pub mod hooks;
 mod permission;
@@ -11,6 +12,7 @@ mod shape;
 
 use serde_json::Value;
 
+pub use self::contents::{Contents, ContentsRead};
 pub use self::field::{
     Entries, Field, Form, JsonType, KeptMembers, Member, Operation, OwnCall, OwnMethod, OwnRead, Sent,
     StatusField, WhenUnset,
@@ -157,8 +159,10 @@ pub struct Kind {
     pub holds_data: bool,
     /// What a deletion destroys and the same spec would not bring back. `--protect-data` holds the deletion for it.
     pub loses: Option<&'static str>,
-    /// JSON pointer to a count that is 0 if the object has nothing to lose. Only a read of the object itself has it.
-    pub contents: Option<&'static str>,
+    /// Where to look for what [`Self::loses`] names. Without an entry, every object has it.
+    pub contents: &'static [Contents],
+    /// Whether every namespace that may use the object's account may use it too, unless it is a tenant.
+    pub open_to_account: bool,
     /// Whether the parent's deletion waits even if the token may not list these objects.
     pub must_be_read: bool,
     /// The spec field under whose value rule expressions use the object, as `$name`.

@@ -135,6 +135,8 @@ pub enum Paging {
     Cursor(u32),
     /// One response with all items.
     Single,
+    /// Only the first page, which tells whether the list is empty.
+    First,
 }
 
 impl Paging {
@@ -143,7 +145,7 @@ impl Paging {
     pub fn requests(self, items: usize) -> usize {
         match self {
             Self::Pages(size) | Self::Cursor(size) => items.div_ceil(size.max(1) as usize).max(1),
-            Self::Single => 1,
+            Self::Single | Self::First => 1,
         }
     }
 }

@@ -386,6 +386,7 @@ pub(crate) fn pages(request: Request, paging: Paging) -> Pages {
         Paging::Cursor(size) => Pages::cursor(request.query("per_page", size.to_string())),
         // A response without a cursor is the last page.
         Paging::Single => Pages::cursor(request),
+        Paging::First => Pages::first_only(request),
     }
 }
 

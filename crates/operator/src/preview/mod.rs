@@ -369,7 +369,6 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
         served.map(|(traffic, routing)| (traffic, Index::for_preview(routing, world.complete))).unzip();
     if let Some(index) = &mut known {
         index.settings.has_registry = config.registry.is_some();
-        index.settings.protects_data = config.settings.protects_data;
     }
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {
@@ -390,6 +389,7 @@ fn context(
     let (kubernetes, kubernetes_timeout) = (sender.kubernetes.clone(), sender.kubernetes_timeout);
     Context {
         old_lease: Lease::unneeded(),
+        lease: config.lease.clone(),
         shared: Arc::clone(shared),
         // A preview does not know when the operator first saw a token, so no token counts as new.
         credentials: Credentials::new(kubernetes, kubernetes_timeout, None),

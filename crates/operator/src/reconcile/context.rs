@@ -21,6 +21,8 @@ pub struct Context {
     pub credentials: Credentials,
     /// The Lease that stops earlier Ingress controllers, such as STRRL's, from writing at the same time.
     pub old_lease: Lease,
+    /// The operator's own Lease, which remembers the kept objects.
+    pub lease: kinds::Key,
     /// Sends requests to Cloudflare and Kubernetes.
     pub sender: Arc<Sender>,
     /// The ownership registries. `None` without `--owner-id`.

@@ -150,17 +150,7 @@ impl<'c> Reconcile<'c> {
         let unknown = gather::from_caches(&state.cache, &mut self.snapshot, due);
         gather::route_hosts(&state, &mut self.snapshot);
         state.add_former_holders(&mut self.snapshot, self.context.effects.overlay().is_some());
-        for (id, member) in &mut self.snapshot.members {
-            if member.object.is_deleting() {
-                member.dependents.extend(state.dependents(id));
-                member.former_dependents +=
-                    state.routing.as_ref().map_or(0, |it| it.former_dependents(member));
-                member.connector = state.connector_of(id);
-                member.tenants = state.tenants(id);
-                let others = state.cache.unwatched_users(member.kind, &member.object);
-                member.tenants.extend(others.map(|other| format!("{other} (outside --watch-selector)")));
-            }
-        }
+        gather::users(&state, &mut self.snapshot);
         drop(state);
         for (member, why) in unknown {
             tracing::warn!(%member, why, "cannot read the resource from the cache; will retry");
@@ -200,6 +190,13 @@ impl<'c> Reconcile<'c> {
                     is_confirmed = true;
                 }
                 Decision::Stage(acts) => self.send(acts).await,
+                Decision::ReadLease => {
+                    let Context { sender, lease, .. } = self.context;
+                    let read = Box::pin(gather::kept_objects(&sender.kubernetes, lease));
+                    let read = tokio::time::timeout(sender.kubernetes_timeout, read).await;
+                    self.snapshot.deletions.kept_objects =
+                        read.unwrap_or_else(|elapsed| plan::Lookup::Unknown(elapsed.to_string()));
+                }
                 Decision::Registry(request, asking) => self.sync_registry(&request, &asking).await,
             }
         }

@@ -225,10 +225,28 @@ impl Sender {
                 self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
             }
             Target::Secret => self.changed_metadata::<v1::Secret>(patch, &whole).await,
+            Target::Lease if patch.verb == Verb::Patch => self.patch_lease(patch).await,
             Target::Lease => self.changed_metadata::<coordination::v1::Lease>(patch, &whole).await,
             Target::Route(_) => self.changed_route(patch, None).await,
             Target::RouteStatus(_) => self.changed_route(patch, Some(STATUS)).await,
         }
+    }
+
+    /// Patches the annotations of the Lease, or updates them if the role allows only that, as one without Ingresses does.
+    async fn patch_lease(&self, patch: &Patch) -> Result<Resource, WriteError> {
+        let api: Api<coordination::v1::Lease> =
+            Api::namespaced(self.kubernetes.clone(), &patch.key.namespace);
+        let write = async {
+            match api.patch_metadata(&patch.key.name, &params(), &KubePatch::Merge(&patch.body)).await {
+                Err(error) if is_forbidden(&error) => {
+                    let annotations = &patch.body["metadata"]["annotations"];
+                    Box::pin(super::lease::update(&self.kubernetes, &patch.key, annotations)).await?;
+                    Ok(ObjectMeta::default())
+                }
+                patched => patched.map(|lease| lease.metadata),
+            }
+        };
+        Ok(Resource { metadata: object::meta(self.written(write).await?), ..Resource::default() })
     }
 
     /// Patches a route, and falls back to an update if the patch is forbidden. The RBAC roles of STRRL's ingress

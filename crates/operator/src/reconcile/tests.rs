@@ -44,6 +44,7 @@ fn context(cache: Cache) -> Context {
     let cloudflare = Cloudflare::new(transport, Arc::clone(&clock), metrics, limit, lease.clone());
     Context {
         old_lease: Lease::unneeded(),
+        lease: Key::new("kflare-system", kinds::names::LEASE),
         registrar: None,
         shared,
         credentials: Credentials::new(kubernetes.clone(), limit, None),

@@ -187,7 +187,10 @@ async fn whose_a_tunnel_is_nobody_knows_before_all_was_listed() {
     let index = Index::new(config(false));
     assert!(matches!(index.user_of("1", &cache), Lookup::Unknown(_)));
     let member = MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", "one") };
-    assert_eq!(index.dependents(&member), ["the HTTPRoutes or Ingresses, which have not been listed yet"]);
+    assert_eq!(
+        index.dependents(&member)[0].name,
+        "the HTTPRoutes or Ingresses, which have not been listed yet"
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -210,7 +213,9 @@ async fn a_tunnel_waits_for_its_own_ingresses_alone() {
     ];
     let shared = shared(false, &tunnels, &others);
     let waits = |name: &str| {
-        shared.lock().dependents(&MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", name) })
+        let routes =
+            shared.lock().dependents(&MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", name) });
+        Vec::from_iter(routes.into_iter().map(|route| route.name))
     };
     assert_eq!(waits("one"), ["Ingress default/a"]);
     assert!(waits("two").is_empty());

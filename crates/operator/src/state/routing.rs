@@ -7,6 +7,7 @@ use kinds::Key;
 use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND};
 use plan::dns::host::covers;
 use plan::routing::index::Index;
+use plan::routing::index::dependents::Dependent;
 use plan::routing::model::{Wakes, account_kind, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
 use plan::routing::source::unit_of;
@@ -142,13 +143,13 @@ impl State {
 
     /// Describes the routes that block a resource's deletion. Child resources are not included.
     #[must_use]
-    pub fn dependents(&self, member: &MemberId) -> Vec<String> {
+    pub fn dependents(&self, member: &MemberId) -> Vec<Dependent> {
         self.active_index().map_or_else(Vec::new, |index| index.dependents(member))
     }
 
     /// Describes the routes or connectors that would break if the resource's Cloudflare object were deleted.
     #[must_use]
-    pub fn tenants(&self, member: &MemberId) -> Vec<String> {
+    pub fn tenants(&self, member: &MemberId) -> Vec<Dependent> {
         self.active_index().map_or_else(Vec::new, |index| index.tenants(member, &self.cache))
     }
 

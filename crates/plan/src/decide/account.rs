@@ -10,10 +10,11 @@ use serde_json::{Value, json};
 use crate::limits;
 use crate::model::api_error::{credentials, hold_from_verifying, is_transient};
 use crate::model::{
-    Event, Hold, Member, Observed, ReadFault, Step, access, at_seconds, context, hold_from_fault, remove,
-    rollback,
+    Event, Hold, Member, Observed, ReadFault, Snapshot, Step, access, at_seconds, context, hold_from_fault,
+    remove, rollback,
 };
 use crate::ownership::{prepare, protection};
+use crate::shape::kept_sweep;
 
 /// JSON pointer to the token's state in the status.
 const TOKEN_STATUS: &str = "/tokenStatus";
@@ -21,7 +22,7 @@ const TOKEN_STATUS: &str = "/tokenStatus";
 pub const TOKEN_EXPIRES_AT: &str = "/tokenExpiresAt";
 
 /// Adds the finalizer, protects the token Secret, then verifies the token and the account.
-pub(crate) fn step(member: &Member) -> Result<Step, Hold> {
+pub(crate) fn step(snapshot: &Snapshot, member: &Member) -> Result<Step, Hold> {
     let stamp = rollback::outdated_annotation(member).map(|stamp| (names::SPEC_STAMP, json!(stamp)));
     if !member.object.has_finalizer() || stamp.is_some() {
         return Ok(prepare(member, Vec::from_iter(stamp), None));
@@ -43,7 +44,7 @@ pub(crate) fn step(member: &Member) -> Result<Step, Hold> {
                 member.kind.name, context.cred
             ),
         )),
-        Observed::Seen(..) => Ok(Step::Done),
+        Observed::Seen(..) => Ok(kept_sweep::step(snapshot, member)),
     }
 }
 

@@ -7,22 +7,32 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, names};
 
 use crate::decide::guards;
-use crate::model::{DeleteTask, Hold, Observed, Step, Teardown, Write, context, lag, listed, policy};
+use crate::model::kept_objects::Cause;
+use crate::model::{
+    DeleteTask, Hold, Observed, Obstacle, Step, Teardown, Write, context, lag, listed, policy,
+};
 use crate::ownership::patches::release;
 use crate::ownership::sharing::{self, DeletionOwner};
-use crate::ownership::{issued_secret, only_copy, protection, registration, successor};
+use crate::ownership::{issued_secret, keeping, only_copy, protection, registration, successor};
 use crate::shape;
 
 /// Returns the next step for a member that is being deleted.
 pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     match object_step(task)? {
-        step @ Step::Kubernetes(Write::Release, _) => {
-            let first =
-                issued_secret::discard(task.member)?.or_else(|| registration::withdraw_entries(task.member));
-            Ok(first.unwrap_or(step))
-        }
+        Step::Kubernetes(Write::Release, _) => let_go(task, keeping::cause_of_release(task)),
         step => Ok(step),
     }
+}
+
+/// Returns the next step towards the removal of the finalizer. With a `cause`, kflare remembers the object that stays.
+pub(crate) fn let_go(task: &DeleteTask<'_>, cause: Option<Cause>) -> Result<Step, Hold> {
+    if let Some(cause) = cause
+        && let Some(step) = keeping::remember(task, cause)?
+    {
+        return Ok(step);
+    }
+    let first = issued_secret::discard(task.member)?.or_else(|| registration::withdraw_entries(task.member));
+    Ok(first.unwrap_or_else(|| release(task.member)))
 }
 
 fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
@@ -90,22 +100,28 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
 
 /// Holds a member that others use, unless they have no use for its object or wait for another resource to adopt it.
 fn wait_for_dependents(task: &DeleteTask<'_>) -> Result<Step, Hold> {
-    let DeleteTask { snapshot, member, .. } = *task;
-    if successor::is_foreign(member) {
+    let DeleteTask { snapshot, id, member, .. } = *task;
+    let obstacle = Obstacle::temporary_if(member.has_leaving_users);
+    // Those that a revert has brought back need the resource to go, so that its manifest can be applied again.
+    let is_reverted =
+        member.new_dependents == member.dependents.len() && keeping::cause_of_release(task).is_some();
+    if is_reverted || successor::is_foreign(member) {
         return Ok(release(member));
     }
     if member.former_dependents == member.dependents.len() && !member.wanted_by.is_empty() {
         if policy::retains_object(member, snapshot.deletion_default)? {
             return Ok(release(member));
         }
-        guards::ensure_not_wanted(task)?;
+        // The dependents let go only once the other resource has an object.
+        if policy::is_guarded(member) && successor::owned(snapshot, id, member).is_some() {
+            return Err(Hold { obstacle, ..shape::protected_data::wanted(member) });
+        }
     }
     let (dependents, kind) = (listed(&member.dependents), member.kind.name);
     let message = format!(
         "waiting for {dependents}; the deletion continues once nothing uses this {kind}; to keep their objects, \
-         annotate them with {}: retain before you delete them{}",
+         annotate them with {}: retain before you delete them",
         names::DELETION_POLICY,
-        shape::protected_data::loss(member).map_or("", |_| "; --protect-data also holds the deletion")
     );
-    Err(Hold::new(Reason::InUse, message))
+    Err(Hold { obstacle, ..Hold::new(Reason::InUse, message) })
 }

@@ -1,24 +1,23 @@
 //! Keeps a deletion from destroying anything that does not belong to its resource alone.
 //!
 //! These guards need only the cluster's state. The shape looks for [losses](crate::shape::losses) in Cloudflare just
-//! before the delete.
-//!
-//! With `--protect-data`, the same guards hold a deletion that would destroy what the kind's table lists under `loses`,
-//! because no manifest can bring that back. `model::managed_id` names the IDs that `--protect-managed-ids=false` exempts. The
-//! deletion policy `delete` lifts all of these guards.
+//! before the delete. It also looks for the object's own [data](protected_data) then. The deletion policy `delete` lifts all of
+//! these guards.
 
 use kinds::{Reason, names};
 
-use crate::model::{DeleteTask, Hold, Lookup, Member, is_guarded, listed};
+use crate::model::{DeleteTask, Hold, Lookup, Member, Obstacle, is_guarded, listed};
 use crate::ownership::successor;
+use crate::shape::protected_data;
 
 type Guard = fn(&DeleteTask<'_>) -> Result<(), Hold>;
 
 /// The guards for an object that is not retained, in the order in which they are reported.
-pub(crate) const BEFORE_READING: [Guard; 5] = [
+pub(crate) const BEFORE_READING: [Guard; 6] = [
     ensure_crd_was_read,
     ensure_no_tenants,
-    ensure_not_wanted,
+    ensure_host_stays_up,
+    ensure_replacement_is_ready,
     successor::ensure_rule_is_replaced,
     successor::ensure_grace_is_over,
 ];
@@ -51,31 +50,36 @@ fn ensure_no_tenants(task: &DeleteTask<'_>) -> Result<(), Hold> {
         "waiting for {tenants}: deleting this {kind} would also delete their data in Cloudflare; annotate it with \
          {policy}: retain to delete the resource now and keep the {kind} in Cloudflare"
     );
-    Err(Hold::new(Reason::InUse, message))
+    Err(Hold {
+        obstacle: Obstacle::temporary_if(member.has_leaving_users),
+        ..Hold::new(Reason::InUse, message)
+    })
 }
 
-/// Fails while a resource that cannot be a successor asks for the object. It would get an empty one, or none.
-pub(crate) fn ensure_not_wanted(task: &DeleteTask<'_>) -> Result<(), Hold> {
+/// Fails while another resource asks for a load balancer. A new one must wait for the old one's name, and often for its pools,
+/// so the host would be down in between.
+fn ensure_host_stays_up(task: &DeleteTask<'_>) -> Result<(), Hold> {
+    let DeleteTask { snapshot, id, member, .. } = *task;
+    if member.is_wanted_balancer() && is_guarded(member) && successor::owned(snapshot, id, member).is_some() {
+        return Err(protected_data::wanted(member));
+    }
+    Ok(())
+}
+
+/// Fails while a resource of another namespace asks for the object, but could not create a new one.
+fn ensure_replacement_is_ready(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let DeleteTask { snapshot, id, member, .. } = *task;
     let has_object = || !member.kind.hands_over() || successor::owned(snapshot, id, member).is_some();
-    if member.wanted_by.is_empty() || !is_guarded(member) || !has_object() {
+    let Some(parent) = member.kind.parent() else { return Ok(()) };
+    if member.wanted_by_unready.is_empty() || !is_guarded(member) || !has_object() {
         return Ok(());
     }
-    let (deletion, adoption) = (names::DELETION_POLICY, names::ADOPTION_POLICY);
-    if let Some(parent) = member.kind.parent().filter(|_| !successor::is_irreplaceable(member.kind)) {
-        let message = format!(
-            "{} asks for the same object, but cannot replace it until its {} is Ready; to go on without it, annotate \
-             this resource with {deletion}: retain to keep the object, or with {deletion}: delete",
-            listed(&member.wanted_by),
-            (member.kind.hooks.tenancy.applied_list)(&member.object.spec).map_or(parent.kind, |_| "list")
-        );
-        return Err(Hold::new(Reason::InUse, message));
-    }
+    let policy = names::DELETION_POLICY;
     let message = format!(
-        "{} asks for the same object, and deleting it {}; to move it, annotate this resource with {deletion}: retain, \
-         then that one with {adoption}: adopt; to destroy it, annotate this resource with {deletion}: delete",
-        listed(&member.wanted_by),
-        member.kind.deletion_warning.unwrap_or("breaks whatever uses its ID or token"),
+        "{} asks for the same object, but cannot replace it until its {} is Ready; to go on without it, annotate \
+         this resource with {policy}: retain to keep the object, or with {policy}: delete",
+        listed(&member.wanted_by_unready),
+        (member.kind.hooks.tenancy.applied_list)(&member.object.spec).map_or(parent.kind, |_| "list")
     );
     Err(Hold::new(Reason::InUse, message))
 }

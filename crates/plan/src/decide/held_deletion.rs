@@ -71,7 +71,10 @@ pub(crate) fn step(task: &ApplyTask<'_>, upkeep: Upkeep) -> Result<Step, Hold> {
     let is_allowed = match &step {
         Ok(Step::Cloudflare(_, calls)) => calls.iter().all(|call| matches!(call.write, Write::Update(..))),
         Ok(Step::Kubernetes(..)) => false,
-        Ok(Step::Done | Step::Held(_) | Step::Ended | Step::Reading | Step::Registry(_)) | Err(_) => true,
+        Ok(
+            Step::Done | Step::Held(_) | Step::Ended | Step::Reading | Step::ReadingLease | Step::Registry(_),
+        )
+        | Err(_) => true,
     };
     if !is_allowed {
         let message = "the resource has not claimed its object, and cannot while it is being deleted";

@@ -5,21 +5,23 @@ use jiff::Timestamp;
 use kinds::table::{Call, Lifecycle};
 use kinds::{Reason, names};
 
-use crate::decide::{account, deletion, held_deletion};
-use crate::model::{
-    ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, managed_id, policy,
-};
-use crate::ownership::patches::{annotate, remove_annotation};
-use crate::ownership::{clear_deleting, read_only, registration, synced, take_back_create_intent};
+use crate::decide::{account, deletion, held_deletion, teardown};
+use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
+use crate::ownership::patches::annotate;
+use crate::ownership::{clear_deleting, keeping, read_only, registration, synced, take_back_create_intent};
 use crate::shape;
 
 /// Returns the next step for a member.
 #[must_use]
 pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Step {
     match usual_step(snapshot, id, member, now) {
-        Step::Held(hold) => {
-            (shape::of(member.kind).despite_hold)(snapshot, member, &hold, now).unwrap_or(Step::Held(hold))
-        }
+        Step::Held(hold) => match (shape::of(member.kind).despite_hold)(snapshot, member, &hold, now) {
+            Some(step) => step,
+            None if member.is_in_teardown() => {
+                teardown::step(&DeleteTask { snapshot, id, member, now }, hold)
+            }
+            None => Step::Held(hold),
+        },
         step => step,
     }
 }
@@ -70,15 +72,6 @@ fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestam
             Step::Held(paused(member))
         };
     }
-    // This comes first, because the route may be gone by the time that a hold ends.
-    if member.object.has_finalizer()
-        && let Some(update) = managed_id::update(snapshot, member)
-    {
-        return match update {
-            managed_id::Update::Set(route) => annotate(member, (names::USED_BY, route)),
-            managed_id::Update::Remove => remove_annotation(member, names::USED_BY),
-        };
-    }
     let next = if member.is_in_teardown() {
         deletion::step(&DeleteTask { snapshot, id, member, now })
     } else {
@@ -102,7 +95,7 @@ fn paused(member: &Member) -> Hold {
 
 fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Result<Step, Hold> {
     if member.kind.lifecycle == Lifecycle::Observed {
-        return account::step(member);
+        return account::step(snapshot, member);
     }
     policy::ensure_valid_management(member)?;
     let context = context::for_apply(member)?;
@@ -121,6 +114,7 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     let step = registration::guard(&task, step, notes)?;
     match step {
         _ if policy::is_observed(member) => Ok(step),
+        Step::Done if let Some(first) = keeping::forget(&task) => Ok(first),
         Step::Cloudflare(..) => synced::ensure_nothing_vanished(member).map(|()| step),
         Step::Done => {
             Ok(gitops::prune_last(member.kind, &member.object).map_or(step, |it| annotate(member, it)))

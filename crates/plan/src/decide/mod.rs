@@ -9,3 +9,4 @@ pub mod guards;
 pub(crate) mod held_deletion;
 pub mod lifecycle;
 pub mod stage;
+pub mod teardown;

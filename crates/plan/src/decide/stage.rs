@@ -15,7 +15,7 @@ use crate::limits::UNBATCHED_CREATES_MAX;
 use crate::model::request::request;
 use crate::model::{
     Act, CreateIntent, CredId, Decision, Member, MemberCall, MemberId, MemberStep, Part, Patch, Proof,
-    Request, Snapshot, Step, Write, batch, reading_context, secret_content,
+    Request, Snapshot, Step, Target, Write, batch, reading_context, secret_content,
 };
 use crate::ownership::{read_only, registration};
 use crate::{registry, shape};
@@ -31,6 +31,9 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
     let mut calls = Vec::new();
     let (mut asked, mut asking) = (None::<registry::RegistryRequest>, Vec::new());
     let steps = steps(snapshot, by_priority(snapshot), now);
+    if steps.iter().any(|(_, _, step)| *step == Step::ReadingLease) {
+        return Decision::ReadLease;
+    }
     // Of the writes that would give two objects the same key, only the first is sent in this stage.
     let mut taken = BTreeSet::new();
     let mut beside = BTreeSet::new();
@@ -69,10 +72,15 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
                 asking.extend((request != registry::RegistryRequest::fresh()).then(|| id.clone()));
                 asked.get_or_insert_default().merge(request);
             }
-            Step::Cloudflare(..) | Step::Done | Step::Held(_) | Step::Ended | Step::Reading => {}
+            Step::Cloudflare(..)
+            | Step::Done
+            | Step::Held(_)
+            | Step::Ended
+            | Step::Reading
+            | Step::ReadingLease => {}
         }
     }
-    let mut acts = slice(snapshot, patches);
+    let mut acts = combine_lease_patches(snapshot, slice(snapshot, patches));
     // The registry is read before a batch, which may then be larger, and written after it, for all of its members at once.
     if acts.is_empty() && !asked.as_ref().is_some_and(|request| request.is_fresh) {
         // No Kubernetes patches are left, except those that must wait until this batch completes.
@@ -151,6 +159,26 @@ fn slice(snapshot: &Snapshot, patches: Vec<Act>) -> Vec<Act> {
     let is_prepare = |act: &Act| act.parts.iter().any(|part| part.write == Write::Prepare);
     let (prepares, others): (Vec<_>, Vec<_>) = patches.into_iter().partition(is_prepare);
     others.into_iter().chain(prepares.into_iter().take(room)).collect()
+}
+
+/// Combines the writes to the Lease, so that its limit holds for all of them together.
+fn combine_lease_patches(snapshot: &Snapshot, mut acts: Vec<Act>) -> Vec<Act> {
+    let is_of_lease =
+        |act: &mut Act| matches!(&act.request, Request::Kubernetes(patch) if patch.target == Target::Lease);
+    let single = Vec::from_iter(acts.extract_if(.., is_of_lease));
+    if let (Some(kept), false) = (snapshot.deletions.kept_objects.found(), single.is_empty()) {
+        let patches = single.iter().filter_map(|act| match &act.request {
+            Request::Kubernetes(patch) => Some(patch),
+            Request::Cloudflare { .. } => None,
+        });
+        let request = Request::Kubernetes(kept.combined(patches));
+        acts.push(Act {
+            request,
+            parts: single.into_iter().flat_map(|act| act.parts).collect(),
+            send_by: None,
+        });
+    }
+    acts
 }
 
 /// Returns the Cloudflare plan of the member's parent, which determines the batch size limit. Empty if unknown.

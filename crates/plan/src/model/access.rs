@@ -202,10 +202,35 @@ pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<()
     };
     let zone = GrantingZone { resource: parent, account: member.account.found(), field };
     match (member.kind.hooks.tenancy.host)(object, parent).as_deref() {
-        _ if zone.is_shared_with(member)? => Ok(()),
+        _ if is_open_to(member, zone.account, &parent.spec[field])? => Ok(()),
         Some(host) if zone.grants_host(member, host)? => Ok(()),
         host => Err(zone.refusal(member, reference.kind, host.unwrap_or("a name outside the zone"))),
     }
+}
+
+/// Whether the member's namespace is no tenant and may use this account. It could adopt any object there, so it needs no grant.
+pub(super) fn is_insider(member: &Member, account: Option<&Arc<Resource>>) -> Result<bool, Hold> {
+    let namespace = &member.object.metadata.namespace;
+    match account {
+        None => Ok(false),
+        Some(_) if member.settings.trusted.is_tenant(namespace) => Ok(false),
+        Some(account) if !has_tenants(account) => Ok(true),
+        Some(account) => includes(&account.spec[ALLOWED_NAMESPACES], namespace, &member.namespace),
+    }
+}
+
+/// Whether the member may refer to a resource of this account without an entry in its `grants`. If the account admits every
+/// namespace, written grants are the only boundary that the user has drawn, so they refuse a member that has no object yet.
+pub(super) fn is_open_to(
+    member: &Member,
+    account: Option<&Arc<Resource>>,
+    grants: &Value,
+) -> Result<bool, Hold> {
+    let is_boundary = !grants.is_null() && account.is_some_and(|account| !has_tenants(account));
+    if is_boundary && member.recorded_id().is_none() {
+        return Ok(false);
+    }
+    is_insider(member, account)
 }
 
 /// A Zone, as the resources of other namespaces see it.
@@ -218,22 +243,6 @@ pub(super) struct GrantingZone<'z> {
 }
 
 impl GrantingZone<'_> {
-    /// Whether the member needs no grant, because of `--share-zones`.
-    pub(super) fn is_shared_with(&self, member: &Member) -> Result<bool, Hold> {
-        Ok(member.settings.shares_zones && self.could_be_adopted_by(member)?)
-    }
-
-    /// Whether the member's namespace is no tenant and may use the Zone's account.
-    pub(super) fn could_be_adopted_by(&self, member: &Member) -> Result<bool, Hold> {
-        let namespace = &member.object.metadata.namespace;
-        match self.account {
-            None => Ok(false),
-            Some(_) if member.settings.trusted.is_tenant(namespace) => Ok(false),
-            Some(account) if !has_tenants(account) => Ok(true),
-            Some(account) => includes(&account.spec[ALLOWED_NAMESPACES], namespace, &member.namespace),
-        }
-    }
-
     /// Whether one of the grants has both the member's namespace and the host.
     pub(super) fn grants_host(&self, member: &Member, host: &str) -> Result<bool, Hold> {
         for grant in as_items(&self.resource.spec[self.field]) {
@@ -250,13 +259,8 @@ impl GrantingZone<'_> {
     }
 
     pub(super) fn refusal(&self, member: &Member, kind: &str, host: &str) -> Hold {
-        let or_share = if self.could_be_adopted_by(member) == Ok(true) {
-            ", or set --share-zones (chart: shareZones), because the namespace may use the Zone's account"
-        } else {
-            ""
-        };
         let message = format!(
-            "{kind} {} does not allow namespace {:?} to use {host}; ask its administrator to add both to spec.{}{or_share}",
+            "{kind} {} does not allow namespace {:?} to use {host}; ask its administrator to add both to spec.{}",
             self.resource.key(),
             member.object.metadata.namespace,
             self.field,

@@ -46,6 +46,8 @@ pub enum Decision {
     Done,
     /// Send these acts, in any order or concurrently, then decide again.
     Stage(Vec<Act>),
+    /// Read the kept objects from kflare's Lease into the snapshot, then decide again.
+    ReadLease,
     /// Meet this request to the ownership registry, in which these members have entries, then decide again.
     Registry(crate::registry::RegistryRequest, Vec<MemberId>),
 }
@@ -54,6 +56,7 @@ impl fmt::Display for Decision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Done => f.write_str("done\n"),
+            Self::ReadLease => f.write_str("read the Lease\n"),
             Self::Registry(..) => f.write_str("registry\n"),
             Self::Stage(acts) => {
                 f.write_str("stage\n")?;
@@ -179,7 +182,7 @@ pub enum Target {
     Route(&'static str),
     /// The status of such an object.
     RouteStatus(&'static str),
-    /// kflare's Lease, which records the ownership of the default tunnel.
+    /// kflare's Lease, which records the ownership of the default tunnel, and the kept objects.
     Lease,
 }
 
@@ -215,6 +218,10 @@ pub enum Write {
     AnnotateDeleting,
     /// Removes kflare's finalizer, so that Kubernetes can finish deleting the resource.
     Release,
+    /// Records on the Lease that the resource's object stays, for this cause.
+    Remember(super::kept_objects::Cause),
+    /// Removes such records.
+    Forget,
     /// Adds or removes the deletion protection of an API token Secret.
     Protect,
     /// Writes the secret that Cloudflare issued for the object, such as a tunnel token, to the resource's Secret.
@@ -332,6 +339,8 @@ impl Write {
             Self::UpdateAnnotations => "update annotations",
             Self::AnnotateDeleting => "annotate as deleting",
             Self::Release => "release",
+            Self::Remember(_) => "remember",
+            Self::Forget => "forget",
             Self::Protect => "protect",
             Self::Issue => "write its Secret",
             Self::CheckSecret => "complete a dry run of creating its Secret",

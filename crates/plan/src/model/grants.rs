@@ -1,11 +1,13 @@
 //! Checks the references that may leave their namespace or be given as an ID, such as those to an Access policy.
 
+use std::sync::Arc;
+
 use kinds::table::Reference;
 use kinds::{Reason, Resource};
 
 use crate::model::access;
 use crate::model::hold::Hold;
-use crate::model::snapshot::Member;
+use crate::model::snapshot::{Lookup, Member};
 
 /// One use of an object by a spec.
 struct Use<'m> {
@@ -64,6 +66,7 @@ fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<()
     let (namespace, field) = (&member.object.metadata.namespace, used.reference.grants.unwrap_or_default());
     if owner.metadata.namespace == *namespace
         || access::includes(&owner.spec[field], namespace, &member.namespace)?
+        || access::is_open_to(member, open_account(member, used, owner), &owner.spec[field])?
     {
         return Ok(());
     }
@@ -74,6 +77,14 @@ fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<()
         owner.key()
     );
     Err(Hold::new(Reason::ReferenceNotAllowed, message))
+}
+
+/// Returns the CloudflareAccount of `owner`, if its kind is open to that account's namespaces and the member refers to it.
+fn open_account<'m>(member: &'m Member, used: &Use<'_>, owner: &Resource) -> Option<&'m Arc<Resource>> {
+    let kind = kinds::kind(used.reference.kind).filter(|kind| kind.open_to_account)?;
+    let (_, key) = kind.parent()?.targets(owner).next()?;
+    let known = member.accounts.values().chain([&member.account]);
+    known.filter_map(Lookup::found).find(|account| account.key() == key)
 }
 
 /// Whether the member names `target` without its consent, and so must not hold up its deletion.

@@ -38,6 +38,25 @@ pub struct Hold {
     pub is_unexplained: bool,
     /// Whether Cloudflare has ignored an edit, and the object is still safe to depend on.
     pub is_ignored: bool,
+    /// What a deletion waits for, where the reason does not tell.
+    pub(crate) obstacle: Obstacle,
+}
+
+/// What a deletion waits for. It decides whether the wait ends with the deletion of the Namespace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    /// The object's own contents, about which only a person can decide.
+    Data,
+    /// Something that ends by itself, such as another deletion, or the answer of a live peer.
+    Temporary,
+    /// Anything else, such as an object in Cloudflare that uses this one.
+    Other,
+}
+
+impl Obstacle {
+    pub(crate) const fn temporary_if(is_temporary: bool) -> Self {
+        if is_temporary { Self::Temporary } else { Self::Other }
+    }
 }
 
 impl Hold {
@@ -57,6 +76,7 @@ impl Hold {
             is_collision: false,
             is_unexplained: false,
             is_ignored: false,
+            obstacle: Obstacle::Other,
         }
     }
 

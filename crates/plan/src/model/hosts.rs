@@ -105,7 +105,7 @@ fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool,
             is_admitted = true;
         }
         // Sharing lends no account, because the member's may be another than the Zone's.
-        is_admitted |= granting.is_shared_with(member)?;
+        is_admitted |= access::is_insider(member, granting.account)?;
     }
     if is_admitted {
         return Ok(false);
@@ -149,7 +149,7 @@ pub(crate) fn meant_elsewhere(member: &Member, name: &str) -> Option<Key> {
     let namespace = &member.object.metadata.namespace;
     let is_usable = |zone: &&HostZone| {
         let mut grants = as_items(&zone.resource.spec[ZONE_GRANTS]).iter();
-        zone.granting(ZONE_GRANTS).could_be_adopted_by(member) == Ok(true)
+        access::is_insider(member, zone.account_resource.as_ref()) == Ok(true)
             || grants
                 .any(|grant| access::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true))
     };

@@ -26,8 +26,8 @@ pub mod host_proof;
 pub mod hosts;
 pub(crate) mod inputs;
 pub(crate) mod kept_members;
+pub mod kept_objects;
 pub(crate) mod lag;
-pub(crate) mod managed_id;
 pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
@@ -75,8 +75,9 @@ pub(crate) use self::difference::{
 };
 pub use self::existing_secret::ExistingSecret;
 pub use self::hold::Hold;
-pub(crate) use self::hold::next_poll_delay;
+pub(crate) use self::hold::{Obstacle, next_poll_delay};
 pub use self::host_owners::{HostZone, RouteHosts};
+pub use self::kept_objects::{KeptObject, KeptObjects};
 pub(crate) use self::lag::recently_written;
 pub use self::message::{Event, listed, shortened};
 pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds, hidden_without_permission};
@@ -92,8 +93,8 @@ pub use self::request::{can_be_id, is_placeholder_id};
 pub use self::route_key::RouteKey;
 pub use self::settings::Settings;
 pub use self::snapshot::{
-    Credential, DeletionState, Lookup, Member, Memory, NamedBy, Observed, ReadFault, SecretMetadata,
-    Snapshot, Successor,
+    Credential, DeletionState, Lookup, Member, Memory, Observed, ReadFault, SecretMetadata, Snapshot,
+    Successor,
 };
 pub(crate) use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
 pub use self::unit::{MemberId, Projection, UnitKey};

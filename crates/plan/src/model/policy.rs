@@ -204,31 +204,16 @@ pub(crate) fn is_guarded(member: &Member) -> bool {
         && member.object.annotation(names::DELETION_POLICY) != Some("delete")
 }
 
-/// Whether `--protect-data` makes a difference for a resource. A Gateway's own Tunnel has no manifest to annotate, and
-/// nothing else relies on it.
-#[must_use]
-pub fn would_be_protected(kind: &Kind, resource: &Resource) -> bool {
-    kind.loses.is_some()
-        && resource.annotation(names::DELETION_POLICY).is_none()
-        && !is_adopted(kind, resource)
-        && !resource.metadata.labels.contains_key(names::gateway::TUNNEL_LABEL)
-}
-
-/// Returns the users' data that would be destroyed if the member were deleted.
-pub(crate) fn unprotected_data(member: &Member, default: Deletion) -> Option<&'static str> {
-    let Member { kind, object, settings, .. } = member;
-    let is_at_risk =
-        default == Deletion::Delete && !settings.protects_data && would_be_protected(kind, object);
-    // The deletion of a parent, such as a Zone, waits for its children anyway.
-    let is_parent =
-        || kinds::KINDS.iter().any(|it| it.parent().is_some_and(|parent| parent.kind == kind.name));
-    kind.loses.filter(|_| kind.holds_data && is_at_risk && !is_parent())
-}
-
-/// Returns what `--protect-data` keeps the member's deletion from destroying.
+/// Returns what the member's deletion waits for if its object has any. Without `--protect-data`, it waits only for an object
+/// that another resource asks for. A Gateway's own Tunnel has no manifest to annotate, and nothing else relies on it.
 pub(crate) fn protected(member: &Member) -> Option<&'static str> {
     let Member { kind, object, settings, .. } = member;
-    kind.loses.filter(|_| settings.protects_data && object.is_deleting() && would_be_protected(kind, object))
+    let applies = object.is_deleting()
+        && is_guarded(member)
+        && !is_retained(kind, object, Deletion::Delete)
+        && (!settings.skips_data_protection || !member.wanted_by.is_empty())
+        && !object.metadata.labels.contains_key(names::gateway::TUNNEL_LABEL);
+    if applies { kind.loses } else { None }
 }
 
 /// Whether Kubernetes deletes the member only because its CRD is being deleted, which says nothing about its object.

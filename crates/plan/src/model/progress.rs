@@ -155,6 +155,8 @@ pub(crate) struct DeleteProgress {
     pub(crate) hidden: Option<Hold>,
     /// The member's object now belongs to its successor.
     pub(crate) handed_over: bool,
+    /// Why the object stays, once the Lease remembers it.
+    pub(crate) kept: Option<super::kept_objects::Cause>,
     /// Says what the deletion guards could not check before a write of this reconcile.
     pub(crate) skipped_checks: Option<Box<str>>,
 }

@@ -12,12 +12,8 @@ pub struct Settings {
     pub observes_only: bool,
     /// Whether `--deletion-guards=false` lets a deletion destroy more than the resource's own object.
     pub skips_deletion_guards: bool,
-    /// Whether a deletion waits if the same spec would not bring back all that it destroys.
-    pub protects_data: bool,
-    /// Whether `--protect-managed-ids=false` lets a deletion destroy an ID that kflare replaces by itself.
-    pub skips_managed_ids: bool,
-    /// Whether a namespace that may use an account needs no grant from the Zones of that account.
-    pub shares_zones: bool,
+    /// Whether `--protect-data=false` lets a deletion destroy what no manifest brings back.
+    pub skips_data_protection: bool,
     /// Whether an object that equals its spec is adopted without an adoption policy.
     pub adopts_identical: bool,
     /// Whether `--host-ownership` gives each host to one namespace. Routing has its own copy, and may be turned off.

@@ -203,16 +203,22 @@ pub struct Member {
     pub dependents: Vec<String>,
     /// How many of `dependents` no longer reference this resource in their spec, but still use its object.
     pub former_dependents: usize,
+    /// How many of `dependents` were created after this resource was deleted, as by the revert of a prune.
+    pub new_dependents: usize,
     /// Whether one of `dependents` is a credential that must be revoked.
     pub has_dependent_credential: bool,
-    /// For an application: what the routes say about the one that names it.
-    pub named_by: NamedBy,
+    /// Whether one of `dependents` or `tenants` is being deleted itself.
+    pub has_leaving_users: bool,
+    /// For a member that a Namespace's deletion may let go: whether kflare is still deleting other objects of that Namespace.
+    pub has_leaving_neighbours: bool,
     /// The Deployment of the cloudflared that must stop before the object of this resource can be deleted.
     pub connector: Option<Key>,
     /// The resource that takes over the object of this one, which is being deleted.
     pub successor: Option<Box<Successor>>,
     /// Display names of the other resources that ask for the object of this one, which is being deleted.
     pub wanted_by: Vec<String>,
+    /// Those of `wanted_by` that are in another namespace, and cannot create an object until their parent has one.
+    pub wanted_by_unready: Vec<String>,
     /// The resources that reference this one without holding up its deletion, such as the routes of a Worker.
     pub followers: Vec<Member>,
     /// For a deleted DNSRecord: the resource or object that waits to give its name another record.
@@ -289,11 +295,14 @@ impl Member {
             secrets: BTreeMap::new(),
             dependents: Vec::new(),
             former_dependents: 0,
+            new_dependents: 0,
             has_dependent_credential: false,
-            named_by: NamedBy::NoRoute,
+            has_leaving_users: false,
+            has_leaving_neighbours: false,
             connector: None,
             successor: None,
             wanted_by: Vec::new(),
+            wanted_by_unready: Vec::new(),
             followers: Vec::new(),
             host_successor: None,
             namesakes: Vec::new(),
@@ -341,6 +350,11 @@ impl Member {
         self.object.is_deleting() && self.progress.held_deletion.is_none()
     }
 
+    /// Whether another resource asks for the member's object, which answers for a host in place of its records.
+    pub(crate) const fn is_wanted_balancer(&self) -> bool {
+        self.kind.overrides_records && !self.wanted_by.is_empty()
+    }
+
     /// Returns the Cloudflare ID in the status.
     pub(crate) fn recorded_id(&self) -> Option<&str> {
         self.object.status_str(self.kind.identity.status)
@@ -361,12 +375,10 @@ impl Member {
         self.desired.get()?.as_ref().ok()?.upload.as_deref()
     }
 
-    /// Returns true if lists do not show all that matters: a field of the spec, or the contents that a deletion would destroy.
+    /// Returns true if lists do not show all that matters: a field of the spec is missing there.
     pub(crate) fn needs_own_read(&self) -> bool {
         let is_set = |field: &Field| !field.listed && self.object.spec.get(field.name).is_some();
-        self.kind.fields.iter().any(is_set)
-            || self.edited_hints().next().is_some()
-            || self.kind.contents.is_some() && self.settings.protects_data && self.object.is_deleting()
+        self.kind.fields.iter().any(is_set) || self.edited_hints().next().is_some()
     }
 
     /// Returns the hints that may have been edited since the object was created, each with its value.
@@ -421,7 +433,7 @@ impl Snapshot {
     }
 }
 
-/// What a reconcile knows only because members are being deleted.
+/// What a reconcile knows about deletions: those of its members, and earlier ones.
 #[derive(Clone, Debug, Default)]
 pub struct DeletionState {
     /// The time at which the reconcile began.
@@ -432,21 +444,10 @@ pub struct DeletionState {
     pub simulated: Option<BTreeSet<String>>,
     /// Filled for DNSRecords that have no record yet, and for deletions that wait for records.
     pub former_holders: super::former_holders::FormerHolders,
+    /// What the operator's Lease remembers, once a member has asked for it. `Missing` if the Lease may not be read.
+    pub kept_objects: Lookup<super::KeptObjects>,
     /// The responses by token and URI. Members share them, so ten databases cost no more reads than one.
     pub responses: BTreeMap<(CredId, String), ReadResponse>,
-}
-
-/// Which route names an application in its annotation. A route is written as `Kind/name`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum NamedBy {
-    /// This route does.
-    Route(String),
-    /// This route does, but is being deleted.
-    DeletedRoute(String),
-    /// The route that did still exists, but has been edited.
-    EditedRoute,
-    /// No known route does.
-    NoRoute,
 }
 
 /// A resource that can take over an object.

@@ -22,6 +22,8 @@ pub enum Step {
     Ended,
     /// More data must be read first.
     Reading,
+    /// The kept objects must be read from kflare's Lease first.
+    ReadingLease,
     /// The ownership registry must be read or written first.
     Registry(crate::registry::RegistryRequest),
     /// A write to Kubernetes.

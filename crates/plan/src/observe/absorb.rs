@@ -16,6 +16,9 @@ use crate::shape;
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     match &act.request {
+        Request::Kubernetes(patch) if patch.target == Target::Lease => {
+            lease_written(snapshot, act, patch, &outcome)
+        }
         Request::Kubernetes(patch) => {
             act.parts.iter().for_each(|part| kubernetes(snapshot, part, patch, &outcome, now))
         }
@@ -55,6 +58,31 @@ fn kubernetes(snapshot: &mut Snapshot, part: &Part, patch: &Patch, outcome: &Out
         outcome => {
             let attempt = format!("update the resource in Kubernetes ({})", part.write.verb());
             member.progress.hold = Some(failure(outcome, &attempt, "write the resource in Kubernetes"));
+        }
+    }
+}
+
+/// Applies the outcome of a write of the kept objects.
+fn lease_written(snapshot: &mut Snapshot, act: &Act, patch: &Patch, outcome: &Outcome) {
+    match (&mut snapshot.deletions.kept_objects, outcome) {
+        // The Lease was created or deleted since it was read.
+        (kept, Outcome::Stale | Outcome::Gone) => {
+            *kept = Lookup::Unread;
+            return;
+        }
+        // Also after a failure, so that an entry which could not be removed holds nothing up.
+        (Lookup::Found(kept), _) => kept.apply(patch),
+        _ => {}
+    }
+    for part in &act.parts {
+        let (Write::Remember(cause), Some(member)) = (&part.write, snapshot.members.get_mut(&part.member))
+        else {
+            continue;
+        };
+        let doing = "record the kept object on kflare's Lease";
+        match outcome {
+            Outcome::Done(_) => member.progress.delete.kept = Some(*cause),
+            outcome => member.progress.hold = Some(failure(outcome, doing, doing)),
         }
     }
 }

@@ -5,6 +5,7 @@ pub(crate) mod connector;
 pub(crate) mod creating;
 pub(crate) mod fingerprint;
 pub mod issued_secret;
+pub(crate) mod keeping;
 pub(crate) mod only_copy;
 pub(crate) mod patches;
 pub mod protection;

@@ -6,7 +6,9 @@
 
 use kinds::{Reason, names};
 
-use crate::model::{Deletion, FieldDiff, Hold, Lookup, Member, MemberId, access, context, listed, policy};
+use crate::model::{
+    Deletion, FieldDiff, Hold, Lookup, Member, MemberId, Obstacle, access, context, listed, policy,
+};
 
 /// The resource that is responsible for deleting a shared object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,11 +21,12 @@ pub(crate) enum DeletionOwner {
 
 /// Decides whether a member that is being deleted may delete its object, leaves that to another resource, or must wait.
 pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result<DeletionOwner, Hold> {
-    let mut waits = Vec::new();
+    let (mut waits, mut is_temporary) = (Vec::new(), false);
     for (other, sharer) in &member.sharers {
         // A resource that cannot be read may still use the object, so wait for it.
         let Some(sharer) = sharer.found() else {
             waits.push(other.to_string());
+            is_temporary = true;
             continue;
         };
         if !shares_object(member, sharer) {
@@ -37,6 +40,7 @@ pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result
         }
         if takes_it || !sharer.object.is_deleting() || !sharer.dependents.is_empty() {
             waits.push(other.to_string());
+            is_temporary |= sharer.object.is_deleting();
         }
     }
     if waits.is_empty() {
@@ -47,7 +51,7 @@ pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result
         "waiting for {waits}: the {kind} in Cloudflare is shared and is deleted only with its last resource; annotate \
          this resource with {policy}: retain to delete it now and keep the {kind} in Cloudflare"
     );
-    Err(Hold::new(Reason::InUse, message))
+    Err(Hold { obstacle: Obstacle::temporary_if(is_temporary), ..Hold::new(Reason::InUse, message) })
 }
 
 /// Fails if an older resource that shares the object specifies a different value for a field in `diffs`.

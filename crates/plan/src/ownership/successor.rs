@@ -1,12 +1,12 @@
 //! Gives the object of a deleted resource to its successor: another resource of the same kind and namespace that
 //! describes the same object. Renaming a resource therefore changes nothing in Cloudflare.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kinds::json::put;
 use kinds::table::Parents;
-use kinds::{Key, Kind, Reason, Resource, names};
+use kinds::{Key, Reason, Resource, names};
 use serde_json::{Value, json};
 
 use crate::limits;
@@ -57,28 +57,34 @@ impl Successors {
         }
     }
 
-    /// Names the resources that ask for the object of a member that is being deleted, and could not recreate it.
+    /// Names the resources that ask for the object of a member that is being deleted: all of them, and those of other
+    /// namespaces that could not create an object yet.
     ///
-    /// A namespace that may not use the account counts only for what cannot be recreated, and only if the resource has the member's name.
-    /// That is a move whose new namespace was not allowed first. A zone's names are too easy to guess.
+    /// A namespace that may not use the account counts only for what cannot be recreated, and only if the resource has the
+    /// member's name. That is a move whose new namespace was not allowed first. A zone's names are too easy to guess.
     #[must_use]
-    pub fn wanting(&self, member: &Member) -> Vec<String> {
+    pub fn wanting(&self, member: &Member) -> (Vec<String>, Vec<String>) {
+        let Member { kind, object, .. } = member;
         let Some(external) = member.external_id().filter(|_| !self.0.is_empty()) else {
-            return Vec::new();
+            return Default::default();
         };
         let asked = described(member)
             .into_iter()
             .chain(asked_by_id(member, Some(external)))
             .chain(asked_by_name(member));
-        let all = asked.filter_map(|asked| self.0.get(&asked)).flatten().filter(|other| {
-            is_irreplaceable(member.kind)
-                || other.lacks_parent && other.key.namespace != member.object.metadata.namespace
-        });
-        let is_private = is_irreplaceable(member.kind) && !member.kind.is_shared();
-        let is_move = |other: &Successor| is_private && other.key.name == member.object.metadata.name;
-        let keys: BTreeSet<&Key> =
-            all.filter(|other| !other.is_barred || is_move(other)).map(|other| &other.key).collect();
-        keys.into_iter().map(|key| format!("{} {key}", member.kind.name)).collect()
+        let is_private = kind.loses.is_some() && !kind.is_shared();
+        let mut askers = BTreeMap::new();
+        for other in asked.filter_map(|asked| self.0.get(&asked)).flatten() {
+            if !other.is_barred || is_private && other.key.name == object.metadata.name {
+                askers.insert(
+                    &other.key,
+                    other.lacks_parent && other.key.namespace != object.metadata.namespace,
+                );
+            }
+        }
+        let name = |(key, _): (&&Key, &bool)| format!("{} {key}", kind.name);
+        let unready = askers.iter().filter(|(_, is_unready)| **is_unready);
+        (askers.iter().map(name).collect(), unready.map(name).collect())
     }
 
     /// Returns the successor of a member that is being deleted: the one that already has its object, as after a
@@ -94,17 +100,6 @@ impl Successors {
             .cloned()
             .map(Box::new)
     }
-}
-
-/// Whether a new object would lack something of the old one: its data, or the token and ID that others use. A gap
-/// between the two also counts if the object guards or balances hostnames, receives mail or serves the whole account.
-pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
-    kind.holds_data
-        || kind.issued.is_some()
-        || kind.hosts.is_some() && kind.has_key()
-        || kind.restricted_to.is_some()
-        || kind.allows_no_gap
-        || kind.overrides_records
 }
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.

@@ -10,9 +10,12 @@ use kinds::table::{Paging, Shape};
 use serde_json::{Map, Value, json};
 
 use crate::model::request::fill;
-use crate::model::{EntryPoint, ReadFault, ReadResponse, is_below, unexpected_response};
+use crate::model::{EntryPoint, KeptObject, ReadFault, ReadResponse, is_below, unexpected_response};
 use crate::shape::object::listing::{exists, of_parent};
 use crate::shape::ruleset::request::level;
+
+/// The page size for a kind that the operator reads by name. It is the most that R2 allows.
+const PAGE_SIZE: u32 = 1_000;
 
 /// A well-formed ID that no object has.
 const NO_SUCH_ID: &str = "00000000-0000-4000-8000-000000000000";
@@ -88,6 +91,23 @@ impl ObjectList {
         all.map(|list| Self { collection: routes.collection, ..list }).collect()
     }
 
+    /// Returns the lists of which one has a kept object, if it still exists.
+    #[must_use]
+    pub fn of_kept(kind: &'static Kind, kept: &KeptObject) -> Vec<Self> {
+        let mut lists = match &kept.zone {
+            Some(zone) => Self::of_zone(kind, &kept.account, zone),
+            None => Self::all(kind, &kept.account, kept.parent.as_ref().unwrap_or(&kept.account)),
+        };
+        // The partition has the values of the headers, so it selects one of the lists.
+        if !kind.routes.headers.is_empty() {
+            lists.truncate(1);
+            lists.iter_mut().for_each(|list| list.fields.clear());
+        }
+        let names = kind.named_parent().unwrap_or(kind).routes.headers.iter().map(|(name, _)| *name);
+        let headers = names.zip(kept.partition.split('/').skip(1));
+        lists.into_iter().map(|list| list.inheriting(headers.clone())).collect()
+    }
+
     /// Returns the request for the objects whose scope is this zone, if the kind can have such.
     #[must_use]
     pub fn in_zone(&self, zone: &str) -> Option<(Request, Paging)> {
@@ -144,7 +164,8 @@ impl ObjectList {
         if let Some((template, id)) = &self.document {
             return Some((self.get(template, id)?, None));
         }
-        Some((of_parent(self.get(self.collection, "")?, self.kind, &self.parent), routes.list))
+        let paging = routes.list.unwrap_or(Paging::Cursor(PAGE_SIZE));
+        Some((of_parent(self.get(self.collection, "")?, self.kind, &self.parent), Some(paging)))
     }
 
     /// Returns the read that tells an empty list from one that hides its objects from the token, if this list can do that.

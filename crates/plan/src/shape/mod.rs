@@ -21,6 +21,7 @@ use kinds::table::{Lifecycle, Shape};
 use serde_json::Value;
 
 use self::driver::Driver;
+pub use self::object::contents::has_user_tables;
 pub use self::object::listing::List;
 pub(crate) use self::object::losses::guarded_for_others;
 pub use self::object::losses::{losses, of_write as losses_of_write};
@@ -28,7 +29,7 @@ pub use self::object::lost::{Losses, Lost};
 pub use self::object::read::is_about_to_create;
 pub use self::object::replace::{address_name, host_successor};
 pub use self::object::sub_resource::means_empty;
-pub(crate) use self::object::{address_move, failover, protected_data, renewal};
+pub(crate) use self::object::{address_move, failover, kept_sweep, protected_data, renewal};
 pub(crate) use self::publisher::{record as record_publication, record_filters};
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;

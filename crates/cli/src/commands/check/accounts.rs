@@ -9,6 +9,7 @@ use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::{Credentials, SecretRead};
 use operator::reader::is_temporary;
+use plan::model::KeptObjects;
 use plan::routing::index::TunnelSource;
 use plan::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use plan::routing::model::{DefaultTunnelAccess, Selection};
@@ -18,7 +19,7 @@ use serde_json::Value;
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, Uses, not_checked, why};
 use super::tunnel_use::{Use, UsedTunnels};
-use super::{Check, Resources, ZONE, ancestors, probes, traffic};
+use super::{Check, Resources, ZONE, ancestors, kept, probes, traffic};
 use crate::cloudflare::is_in_zone;
 use crate::cluster::leader;
 
@@ -88,10 +89,10 @@ impl Check {
     ) {
         let (config, before) = (&self.operator().config, report.lines.len());
         let default = config.routing.as_ref().and_then(|it| it.flags.as_ref());
-        let lease = match default {
-            Some(_) => leader::annotations(&self.client, &self.server, &self.operator().lease).await.ok(),
-            None => None,
-        };
+        let lease = leader::annotations(&self.client, &self.server, &self.operator().lease).await.ok();
+        let kept =
+            lease.as_ref().map(|annotations| KeptObjects::of(self.operator().lease.clone(), annotations));
+        let mut checked_accounts = BTreeSet::new();
         let default_tunnel = default.map(|flags| DefaultTunnel { name: &flags.name, lease: lease.as_ref() });
         let default_id = default_tunnel.and_then(DefaultTunnel::recorded_id);
         let used = &UsedTunnels::of(&self.snapshot, default_tunnel.map(|tunnel| tunnel.name), default_id);
@@ -128,7 +129,15 @@ impl Check {
                 Served { account: Some(name), default_tunnel, resources, routes, used, is_sandbox }
                     .check(report, &check)
                     .await;
+                // Two CloudflareAccounts can have one account ID.
+                if let (Some(kept), true) = (&kept, checked_accounts.insert(id)) {
+                    let read = async |list: &_| check.objects_of(list).await;
+                    kept::check(report, id, kept, &Vec::from_iter(resources.values()), read).await;
+                }
             }
+        }
+        if kept.is_none() && !checked_accounts.is_empty() {
+            report.add(Verdict::Skipped, kept::SUBJECT, "cannot read the operator's Lease, which lists them");
         }
         if let Some(name) = default_account {
             let problem =

@@ -9,6 +9,7 @@ mod causes;
 mod gateways;
 mod groups;
 mod hosts;
+mod kept;
 mod permissions;
 mod probes;
 mod registry;
@@ -24,7 +25,7 @@ mod tunnel_use;
 mod visit;
 mod workloads;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -36,8 +37,6 @@ use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::telemetry::log;
 use operator::{Config, Transport};
-use plan::model::message::listed;
-use plan::model::policy::{Deletion, would_be_protected};
 use plan::routing::model::watched::Selection;
 use plan::routing::source::gateway::objects::GATEWAY;
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
@@ -211,7 +210,6 @@ impl Check {
             self.registry(report, resources.values().any(has_object) || routes.iter().any(is_served)).await;
         }
         self.connectors(report).await;
-        self.data_protection(report, &resources);
         tenants::check(report, snapshot);
         causes::of_resources(report, snapshot, &resources);
         if !(ingresses.is_empty() && served.published.is_empty())
@@ -240,30 +238,6 @@ impl Check {
                 report,
                 "this is the sandbox; set CLOUDFLARE_API_URL as it shows to ask its edge",
             ),
-        }
-    }
-
-    /// Recommends `--protect-data` if a prune would destroy something for good.
-    fn data_protection(&self, report: &mut Report, resources: &Resources) {
-        let Installation { config, deployment, .. } = self.operator();
-        let is_at_risk = |(kind, it): &&(&Kind, Resource)| would_be_protected(kind, it);
-        let kinds =
-            BTreeSet::from_iter(resources.values().filter(is_at_risk).map(|(kind, _)| kind.name.to_owned()));
-        let deletes = config.default_deletion == Deletion::Delete && !config.settings.observes_only;
-        if deletes && !config.settings.protects_data && !kinds.is_empty() {
-            let advice = format!(
-                "set --protect-data (chart: protectData), so that deleting a resource by mistake destroys no data or keys ({})",
-                listed(&Vec::from_iter(kinds))
-            );
-            report.add(
-                if deployment.is_some() && !self.operator().is_simulated() {
-                    Verdict::Warning
-                } else {
-                    Verdict::Skipped
-                },
-                "Data protection",
-                advice,
-            );
         }
     }
 

@@ -185,6 +185,15 @@ impl TokenCheck {
         objects(&self.reader, &list.ok_or_else(unexpected_response)?).await
     }
 
+    /// Returns the objects of all these lists.
+    pub(super) async fn objects_of(&self, lists: &[ObjectList]) -> Result<Vec<Value>, ReadFault> {
+        let mut all = Vec::new();
+        for list in lists {
+            all.extend(objects(&self.reader, list).await?);
+        }
+        Ok(all)
+    }
+
     /// Like [`Self::objects`], if the kind is in use.
     pub(super) async fn objects_in_use(
         &self,

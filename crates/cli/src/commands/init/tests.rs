@@ -160,31 +160,6 @@ fn a_newcomer_gives_a_token_a_name_and_an_image() {
             # this file, but run `kflare init` again.
             ownerID: "1e3"
             registryZone: "example.com"
-
-            # A deletion that would destroy data waits until you confirm it.
-            protectData: true
-            # It does not wait for an ID that kflare replaces by itself: that of a Tunnel
-            # whose cloudflared kflare runs, or of a login that a route names.
-            protectManagedIDs: false
-
-            # A namespace that may use the account needs no entry in a Zone's
-            # allowedReferences. A tenant still needs one.
-            shareZones: true
-
-            # An upgrade fails if it has the values of another environment. Argo CD and
-            # `helm template` cannot check this.
-            pinEnvironment: true
-
-            # With this, a compromised kflare cannot read the Secrets of other namespaces.
-            # Tunnels, service tokens and other resources that need a Secret then work only
-            # in kflare's namespace, and in those that you list in secretNamespaces. There,
-            # kflare can still read every Secret and change every Deployment.
-            # rbac:
-            #   clusterWideSecrets: false
-
-            # With two replicas, the tunnel survives a node drain.
-            cloudflared:
-              replicaCount: 2
         "#]].assert_eq(&(printed + &setup.values()));
         let steps = setup.next_steps(Path::new("my values.yaml"));
         let commands = ["  read -rs CLOUDFLARE_API_TOKEN", "-f 'my values.yaml'\n"];

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use harness::world::values::{INIT_VALUES, InitValues};
 use serde_json::json;
 
 use super::account::Account;
@@ -55,11 +54,9 @@ cloudflareAccount:
 # this file, but run `kflare init` again.
 ownerID: {owner}
 registryZone: {zone}
-{cluster}
-{common}"#,
+{cluster}"#,
             image = image_values(&self.image),
             cluster = self.cluster_name(),
-            common = common_values(),
         )
     }
 
@@ -69,9 +66,7 @@ registryZone: {zone}
             return String::new();
         }
         let name = json!(self.names.tunnel);
-        format!(
-            "# With this, pinEnvironment also refuses the values of the other cluster.\nclusterName: {name}\n"
-        )
+        format!("# With this, Helm also refuses the values of the other cluster.\nclusterName: {name}\n")
     }
 
     pub(super) fn next_steps(&self, path: &Path) -> String {
@@ -127,38 +122,6 @@ registryZone: {zone}
     }
 }
 
-/// The values that are the same for every installation.
-fn common_values() -> String {
-    let InitValues { protect_data, protect_managed_ids, share_zones, pin_environment } = INIT_VALUES;
-    format!(
-        r"# A deletion that would destroy data waits until you confirm it.
-protectData: {protect_data}
-# It does not wait for an ID that kflare replaces by itself: that of a Tunnel
-# whose cloudflared kflare runs, or of a login that a route names.
-protectManagedIDs: {protect_managed_ids}
-
-# A namespace that may use the account needs no entry in a Zone's
-# allowedReferences. A tenant still needs one.
-shareZones: {share_zones}
-
-# An upgrade fails if it has the values of another environment. Argo CD and
-# `helm template` cannot check this.
-pinEnvironment: {pin_environment}
-
-# With this, a compromised kflare cannot read the Secrets of other namespaces.
-# Tunnels, service tokens and other resources that need a Secret then work only
-# in kflare's namespace, and in those that you list in secretNamespaces. There,
-# kflare can still read every Secret and change every Deployment.
-# rbac:
-#   clusterWideSecrets: false
-
-# With two replicas, the tunnel survives a node drain.
-cloudflared:
-  replicaCount: 2
-"
-    )
-}
-
 /// The chart has separate values for the parts of an image's name.
 fn image_values(image: &str) -> String {
     let (name, digest) = image.split_once('@').unwrap_or((image, ""));
@@ -170,54 +133,4 @@ fn image_values(image: &str) -> String {
     let parts = [("repository", repository), ("tag", tag), ("digest", digest)];
     let given = parts.into_iter().filter(|(_, value)| !value.is_empty());
     given.map(|(key, value)| format!("  {key}: {}\n", json!(value))).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use std::time::Duration;
-
-    use harness::scenario::Script;
-    use serde_json::Value;
-
-    use super::*;
-    use crate::flags::duration;
-
-    #[test]
-    fn the_scenario_option_has_the_written_values_and_the_defaults_of_the_chart() {
-        let setup = Script::parse("init.txt", Path::new(""), "world values=init").unwrap().setup;
-        let (flags, settings) = (&setup.operator, &setup.operator.settings);
-        let simulated = json!({
-            "protectData": settings.protects_data,
-            "protectManagedIDs": !settings.skips_managed_ids,
-            "shareZones": settings.shares_zones,
-            "deletionGuards": !settings.skips_deletion_guards,
-            "adoptIdentical": settings.adopts_identical,
-            "observeOnly": settings.observes_only,
-            "defaultDeletionPolicy": if setup.retain { "retain" } else { "delete" },
-            "hostOwnership": if setup.own_hosts { "namespace" } else { "shared" },
-            "cloudflareRateLimit": flags.rate_limit.unwrap_or(cf_api::limits::OWN_LIMIT),
-        });
-        let written: Value = serde_saphyr::from_str(&common_values()).unwrap();
-        let chart = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy/charts/kflare/values.yaml");
-        let chart: Value = serde_saphyr::from_str(&std::fs::read_to_string(chart).unwrap()).unwrap();
-        let installed = |name: &str| written.get(name).unwrap_or(&chart[name]);
-        for (name, value) in simulated.as_object().unwrap() {
-            assert_eq!(value, installed(name), "{name}");
-        }
-        let durations: [(&str, Duration); 5] = [
-            ("driftCheckInterval", setup.drift.unwrap()),
-            ("hostCheckInterval", flags.host_check_interval.unwrap()),
-            ("renameGracePeriod", settings.rename_grace),
-            ("tokenCheckInterval", settings.token_check_interval),
-            ("tokenExpiryWarning", settings.token_expiry_warning),
-        ];
-        for (name, value) in durations {
-            assert_eq!(value, duration::parse(installed(name).as_str().unwrap()).unwrap(), "{name}");
-        }
-        // The sandbox has no Helm and runs no Pods.
-        let names = written.as_object().unwrap().keys();
-        let mut not_simulated = Vec::from_iter(names.filter(|name| simulated.get(name).is_none()));
-        not_simulated.sort();
-        assert_eq!(not_simulated, ["cloudflared", "pinEnvironment"], "add the new value to `values=init`");
-    }
 }

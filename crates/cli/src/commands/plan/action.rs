@@ -101,6 +101,8 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
         // Covered by the write that it prepares.
         Write::BeforeDelete(..) | Write::Displace(..) | Write::CheckSecret => return,
+        // A dry run does not write to the Lease.
+        Write::Remember(_) | Write::Forget => return,
         // Only the garbage collector reads these.
         Write::SetSecretOwners => return,
         Write::Issue => Action::Issue(patched(act)),

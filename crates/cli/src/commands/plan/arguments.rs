@@ -15,7 +15,7 @@ use crate::flags::{
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
-#[command(operator_flags(&["adopt_identical", "deletion_guards", "protect_data", "protect_managed_ids", "share_zones"], EXAMPLES))]
+#[command(operator_flags(&["adopt_identical", "deletion_guards", "protect_data"], EXAMPLES))]
 #[command(override_usage = USAGE)]
 pub struct PlanArguments {
     /// The flags that were given.

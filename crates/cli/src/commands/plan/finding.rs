@@ -140,7 +140,18 @@ impl Finding {
 
     /// Says what else is lost when the Cloudflare object is deleted.
     pub(super) fn deletion_warning(&self) -> Option<String> {
-        Some(format!("Deleting it {}.", kinds::kind(self.member.kind)?.deletion_warning?))
+        let kind = kinds::kind(self.member.kind)?;
+        // A zone takes its settings with it, even if it has never been active.
+        if kind.holds_data && kind.name != "Zone" && !self.destroys_data() {
+            return None;
+        }
+        Some(format!("Deleting it {}.", kind.deletion_warning?))
+    }
+
+    /// Whether its deletion would destroy data. Without the guards, nothing reads whether a store is empty.
+    fn destroys_data(&self) -> bool {
+        let holds_data = kinds::kind(self.member.kind).is_some_and(|kind| kind.holds_data);
+        holds_data && !self.losses.is_empty || self.losses.may_destroy_data()
     }
 
     /// Says that the update of the Cloudflare object destroys data, if it does.
@@ -261,9 +272,7 @@ impl Findings {
             self.notes.push(format!("--fail-on-data-loss: the change of {} destroys data", object.member));
         }
         for object in self.objects.iter().filter(|object| object.has(|it| matches!(it, Action::Delete(_)))) {
-            if kinds::kind(object.member.kind).is_some_and(|kind| kind.holds_data)
-                || object.losses.may_destroy_data()
-            {
+            if object.destroys_data() {
                 self.is_refused = true;
                 self.notes.push(format!(
                     "--fail-on-data-loss: deleting {} destroys data; to keep it, first apply {}: retain",

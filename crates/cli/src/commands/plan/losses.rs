@@ -21,6 +21,8 @@ pub(super) struct Losses {
     is_incomplete: bool,
     /// The hosts that lose a login, and for which the token sees no zone.
     unseen_hosts: Vec<String>,
+    /// Whether a read has shown that the deleted object itself has nothing to lose.
+    pub(super) is_empty: bool,
 }
 
 impl Losses {
@@ -31,6 +33,7 @@ impl Losses {
             unread: BTreeMap::new(),
             is_incomplete: !found.unread.is_empty(),
             unseen_hosts: found.unseen_hosts.clone(),
+            is_empty: found.is_empty,
         };
         for (kind, fault) in BTreeMap::from_iter(found.skipped.iter().chain(&found.unread).cloned()) {
             let why = match fault {

@@ -7,7 +7,7 @@ use anyhow::Context;
 use operator::cloudflare::budgets::Budgets;
 use operator::cloudflare::transport;
 use operator::{Config, LeaderConfig};
-use plan::model::{Deletion, Settings};
+use plan::model::Settings;
 
 use crate::flags::{EnabledControllers, RunArguments};
 use crate::process::environment;
@@ -64,19 +64,8 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
         config.public_address.insert(record_type, transport::fixed(&url, record_type).with_context(invalid)?);
     }
     arguments.scope.apply(&mut config, namespace);
-    let registry = &arguments.scope.registry;
-    if registry.owner_id.is_none() && registry.registry_zone.is_some() {
-        anyhow::bail!("--registry-zone has no effect without --owner-id: set both, or neither");
-    }
-    if registry.owner_id.is_none() && (registry.failover || registry.cluster_priority != 0) {
-        anyhow::bail!(
-            "--failover and --cluster-priority have no effect without --owner-id: give each cluster the same ID"
-        );
-    }
+    check_owner(arguments, &config)?;
     config.token_reload_file.clone_from(&arguments.token_reload_file);
-    for warning in unprotected(&config) {
-        tracing::warn!("{warning}");
-    }
     let host = ["POD_NAME", "HOSTNAME"]
         .iter()
         .find_map(|name| std::env::var(name).ok().filter(|host| !host.is_empty()));
@@ -88,26 +77,24 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     Ok(config)
 }
 
-/// Returns a warning for each default that can lose data.
-fn unprotected(config: &Config) -> Vec<&'static str> {
-    let (Settings { observes_only, protects_data, .. }, mut warnings) = (&*config.settings, Vec::new());
-    if !observes_only
-        && !protects_data
-        && !config.kinds.is_empty()
-        && config.default_deletion == Deletion::Delete
-    {
-        warnings.push(
-            "deleting a resource, such as a D1Database, destroys its data in Cloudflare; to make such a deletion wait, set \
-             --protect-data (chart: protectData)",
+/// Refuses the flags that need an owner ID if there is none, and warns about its absence.
+fn check_owner(arguments: &RunArguments, config: &Config) -> anyhow::Result<()> {
+    let registry = &arguments.scope.registry;
+    if registry.owner_id.is_none() && registry.registry_zone.is_some() {
+        anyhow::bail!("--registry-zone has no effect without --owner-id: set both, or neither");
+    }
+    if registry.owner_id.is_none() && (registry.failover || registry.cluster_priority != 0) {
+        anyhow::bail!(
+            "--failover and --cluster-priority have no effect without --owner-id: give each cluster the same ID"
         );
     }
-    if !observes_only && config.registry.is_none() {
-        warnings.push(
+    if !config.settings.observes_only && config.registry.is_none() {
+        tracing::warn!(
             "this operator has no owner ID, so a rebuilt cluster does not get its objects back, and a second cluster can \
-             delete them; set --owner-id and --registry-zone (chart: ownerID and registryZone)",
+             delete them; set --owner-id and --registry-zone (chart: ownerID and registryZone)"
         );
     }
-    warnings
+    Ok(())
 }
 
 #[cfg(test)]
@@ -162,7 +149,7 @@ mod tests {
                 .unwrap();
         assert_eq!(config.leader.unwrap().name, kinds::names::LEASE);
         assert_eq!(config.scope, Default::default());
-        assert!(config.settings.secret_namespaces.is_empty() && config.settings.rename_grace.is_zero());
+        assert!(config.settings.secret_namespaces.is_empty());
     }
 
     #[test]

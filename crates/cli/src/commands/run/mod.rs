@@ -195,6 +195,8 @@ async fn log_failure(serving: impl Future<Output = std::io::Result<()>>) {
 
 #[cfg(test)]
 mod tests {
+    mod defaults;
+
     use std::sync::Arc;
     use std::sync::atomic::{AtomicBool, Ordering};
 

@@ -104,12 +104,6 @@ pub struct ServeArguments {
     #[arg(long, env = "KFLARE_LOG_LEVEL", value_name = "LEVEL", default_value = "off")]
     pub log_level: Level,
 
-    /// Let every namespace that may use an account use that account's Zones, as the values of `kflare init` do
-    ///
-    /// The demo always does.
-    #[arg(long, env = "KFLARE_SHARE_ZONES", value_parser = BoolishValueParser::new())]
-    pub share_zones: bool,
-
     /// The flags of the operator's ownership registry.
     #[command(flatten)]
     pub registry: RegistryArguments,

@@ -12,7 +12,7 @@ use crate::manifest::Manifest;
 use crate::manifest::apply::strip_server_fields;
 
 /// The annotations that refer to an existing Cloudflare object.
-const ANNOTATIONS: [&str; 10] = [
+const ANNOTATIONS: [&str; 9] = [
     names::ADOPTED,
     names::ADOPT_ID,
     names::ADOPTION_POLICY,
@@ -22,7 +22,6 @@ const ANNOTATIONS: [&str; 10] = [
     names::SPEC_STAMP,
     names::TUNNEL_TAKEN,
     names::KEPT_HOSTS,
-    names::USED_BY,
 ];
 
 /// Removes the cluster's state from the copied manifests, and adds a Secret with a dummy token where a copied account

@@ -23,5 +23,3 @@ spec:
             - "--controllers=resources,ingress,connector,gateway"
             - "--owner-id=$OWNER"
             - "--registry-zone=$ZONE"
-            - "--protect-managed-ids=$MANAGED_IDS"
-            - "--share-zones=$SHARE_ZONES"

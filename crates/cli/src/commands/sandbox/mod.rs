@@ -15,7 +15,7 @@ mod row;
 mod scenarios;
 mod screen;
 mod seeds;
-mod session;
+pub(crate) mod session;
 mod setup;
 mod summary;
 mod welcome;

@@ -5,7 +5,6 @@ use harness::world::{World, gateway};
 use kinds::json::as_text;
 use kinds::listing::abridged;
 use operator::config::RegistryConfig;
-use plan::model::settings::Settings;
 use sandbox::cloudflare::Plan;
 use sandbox::kubernetes::ApiServer;
 use serde_json::json;
@@ -70,11 +69,9 @@ fn assign_addresses(world: &World) {
 }
 
 /// Returns a Deployment from which the commands read the settings of the demo's operator. It runs no Pod.
-pub(super) fn demo_operator(registry: &RegistryConfig, settings: &Settings) -> anyhow::Result<Vec<Manifest>> {
+pub(super) fn demo_operator(registry: &RegistryConfig) -> anyhow::Result<Vec<Manifest>> {
     let text = include_str!("demo-operator.yaml");
     let text = text.replace("$OWNER", &registry.owner).replace("$ZONE", &registry.zone);
-    let text = text.replace("$MANAGED_IDS", &(!settings.skips_managed_ids).to_string());
-    let text = text.replace("$SHARE_ZONES", &settings.shares_zones.to_string());
     Ok(manifest::parse("demo-operator.yaml", &text)?)
 }
 

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use super::account::{Account, PAUSES, pause};
 use super::case::{self, ACCOUNT};
 use super::outcome::{Leftover, Outcome};
-use super::probes::{HEALTH_CHECK, PROBES, Probe};
+use super::probes::{HEALTH_CHECK, PROBES, Probe, SERVICE_TOKEN};
 
 /// What became of one assumption.
 #[derive(Serialize)]
@@ -76,7 +76,13 @@ pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Ve
     } else {
         None
     };
+    let shows_use =
+        if has_passed(outcome, SERVICE_TOKEN) { a_token_shows_its_use(account).await } else { None };
+    let zone = &account.target.zone_object;
+    let shows_activation = (zone["status"] == "active").then(|| zone["activated_on"].is_string());
     for (id, kind, statement, holds) in [
+        ("token-use", SERVICE_TOKEN, "a token that has been used shows when", shows_use),
+        ("zone-activation", case::ZONE, "an active zone shows when it was activated", shows_activation),
         (
             "unresolved-host",
             HEALTH_CHECK,
@@ -123,6 +129,13 @@ async fn connectors_report_applied_version(account: &Account) -> Option<bool> {
         .then(|| connectors.iter().any(|connector| connector["config_version"] == version))
 }
 
+/// Reads the account's own service tokens, because nothing uses a test token. Returns `None` unless one shows a use, since
+/// all may be unused.
+async fn a_token_shows_its_use(account: &Account) -> Option<bool> {
+    let tokens = send(account, &[("GET /accounts/{account}/access/service_tokens", "")]).await.ok()?.pop()?;
+    as_items(&tokens).iter().any(|token| token["last_seen_at"].is_string()).then_some(true)
+}
+
 /// Returns the result of each call. That of an expected refusal is the error's codes.
 async fn send(account: &Account, calls: &[(&str, &str)]) -> anyhow::Result<Vec<Value>> {
     let (target, mut responses) = (&account.target, Vec::<Value>::new());
@@ -130,7 +143,8 @@ async fn send(account: &Account, calls: &[(&str, &str)]) -> anyhow::Result<Vec<V
         let (may_be_refused, line) = (line.starts_with('?'), line.trim_start_matches('?'));
         let second = responses.get(1).map_or("", |response| as_text(&response["id"]));
         let first = responses.first().unwrap_or(&Value::Null);
-        let id = as_items(first).iter().find(|it| it["type"] == "github").unwrap_or(first)["id"].as_str();
+        let object = as_items(first).iter().find(|it| it["type"] == "github").unwrap_or(first);
+        let id = ["id", "uuid", "queue_id"].into_iter().find_map(|name| object[name].as_str());
         let id =
             id.or((!format!("{line}{body}").contains("{id}")).then_some("")).context("no such object")?;
         let fill = |text: &str| {
@@ -148,8 +162,10 @@ async fn send(account: &Account, calls: &[(&str, &str)]) -> anyhow::Result<Vec<V
         let request = Request::builder().method(method).uri(fill(path)).header(CONTENT_TYPE, format);
         let request = request.body(Bytes::from(fill(body)))?;
         let mut result = account.guard.send(request.clone()).await?;
-        // The items of a list appear once their operation has ended.
-        for seconds in PAUSES.into_iter().skip(1).filter(|_| method == "GET" && at > 0) {
+        // The items that earlier calls have written may appear only after a while.
+        for seconds in
+            PAUSES.into_iter().skip(1).filter(|_| method == "GET" && at > 0 && at + 1 == calls.len())
+        {
             if result.as_ref().is_ok_and(|it| *it == json!([])) {
                 pause(seconds).await;
                 result = account.guard.send(request.clone()).await?;

@@ -2,9 +2,11 @@
 
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{BALANCER_KIND, MONITOR_KIND, PARAMETERS_KIND, POOL_KIND};
+use plan::shape::has_user_tables;
 use serde_json::{Value, json};
 
 pub(super) const HEALTH_CHECK: &str = "HealthCheck";
+pub(super) const SERVICE_TOKEN: &str = "AccessServiceToken";
 
 /// An assumption's ID and statement, and whether the responses of its probe confirm it.
 type Check = (&'static str, &'static str, fn(&[Value]) -> bool);
@@ -46,7 +48,61 @@ const WORKER: &str = "--part\r\nContent-Disposition: form-data; name=\"metadata\
     Content-Type: application/source-map\r\n\r\n{\"version\": 3, \"file\": \"a.js\", \"sources\": [\"a.ts\"], \"names\": [], \"mappings\": \"AAAA\"}\r\n\
     --part--\r\n";
 
+const KEYS: (&str, &str) = ("GET /accounts/{account}/storage/kv/namespaces/{id}/keys?limit=10", "");
+const VALUE: &str = "--part\r\nContent-Disposition: form-data; name=\"value\"\r\n\r\n1\r\n\
+    --part\r\nContent-Disposition: form-data; name=\"metadata\"\r\n\r\n{}\r\n--part--\r\n";
+const QUERY: &str = "POST /accounts/{account}/d1/database/{id}/query";
+const TABLES: (&str, &str) = (QUERY, r#"{"sql": "SELECT name FROM sqlite_master WHERE type = 'table'"}"#);
+
 pub(super) const PROBES: &[Probe] = &[
+    Probe {
+        kind: "KVNamespace",
+        creates: &[("KVNamespace", "{name}")],
+        calls: &[
+            ("POST /accounts/{account}/storage/kv/namespaces", r#"{"title": "{name}"}"#),
+            KEYS,
+            ("PUT /accounts/{account}/storage/kv/namespaces/{id}/values/probe", VALUE),
+            KEYS,
+        ],
+        checks: &[("kv-keys", "the list of keys is empty until a key is written", |responses| {
+            responses[1] == json!([]) && responses[3][0]["name"] == "probe"
+        })],
+    },
+    Probe {
+        kind: "D1Database",
+        creates: &[("D1Database", "{name}")],
+        calls: &[
+            ("POST /accounts/{account}/d1/database", r#"{"name": "{name}"}"#),
+            TABLES,
+            (QUERY, r#"{"sql": "CREATE TABLE probe (id INTEGER)"}"#),
+            TABLES,
+        ],
+        checks: &[("d1-tables", "a query finds only system tables until one is created", |responses| {
+            has_user_tables(&responses[1]) == Some(false) && has_user_tables(&responses[3]) == Some(true)
+        })],
+    },
+    Probe {
+        kind: "Queue",
+        creates: &[("Queue", "{name}")],
+        calls: &[
+            ("POST /accounts/{account}/queues", r#"{"queue_name": "{name}"}"#),
+            ("GET /accounts/{account}/queues/{id}/metrics", ""),
+        ],
+        checks: &[("queue-backlog", "the metrics of a new queue show no backlog", |responses| {
+            responses[1]["backlog_count"].as_f64() == Some(0.0)
+        })],
+    },
+    Probe {
+        kind: "PagesProject",
+        creates: &[("PagesProject", "{name}")],
+        calls: &[
+            ("POST /accounts/{account}/pages/projects", r#"{"name": "{name}", "production_branch": "main"}"#),
+            ("GET /accounts/{account}/pages/projects/{name}", ""),
+        ],
+        checks: &[("pages-deployment", "a new project shows that it has no deployment", |responses| {
+            responses[1].get("latest_deployment") == Some(&Value::Null)
+        })],
+    },
     Probe {
         kind: "AccessPolicy",
         creates: &[POLICY],

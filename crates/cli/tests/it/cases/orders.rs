@@ -23,8 +23,10 @@ cf connect tunnel one
 
 /// A finalizer that is left would keep its namespace or its Tunnel.
 const END: &str = "
-advance 10m
+advance 4m
 expect deployment/one-cloudflared -n edge gone
+cf disconnect tunnel one
+advance 10m
 expect secret/one-cloudflared -n edge gone
 expect poddisruptionbudget/one-cloudflared -n edge gone
 expect cf record a.example.com absent

@@ -47,6 +47,7 @@ pub(super) fn read(words: &mut Words) -> Result<Expectation, Problem> {
             "only" => Ok(Expectation::EmptyValues(words.rest())),
             other => Err(Problem::unknown("set of empty values", other, ["none", "only"])),
         },
+        "kept" => Ok(Expectation::Kept(at_most_usize(number(&words.need("the number")?)?))),
         "finalizers" => match words.need("`none`")?.as_str() {
             "none" => Ok(Expectation::NoFinalizers),
             other => Err(Problem::unknown("number of finalizers", other, ["none"])),

@@ -8,14 +8,14 @@ use super::super::script::Setup;
 use super::one_of;
 use super::value::duration;
 use super::words::Words;
-use crate::world::values::{self, INIT_VALUES};
+use crate::world::values;
 use crate::world::{ClusterSpec, DefaultTunnelFlags, FIRST_CLUSTER, GatewayApi};
 
 pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     let (mut setup, mut first) = (Setup::default(), ClusterSpec::named(FIRST_CLUSTER));
     let mut options = words.rest();
-    // The other options override the values, wherever they stand.
-    options.sort_by_key(|word| !word.starts_with("values="));
+    // The other options override the values, and `protect-data` overrides `guards`, wherever they stand.
+    options.sort_by_key(|word| (!word.starts_with("values="), word.starts_with("protect-data=")));
     for word in options {
         match word.split_once('=') {
             None if word == "empty" => setup.empty = true,
@@ -79,10 +79,14 @@ fn set_setting(settings: &mut Settings, word: &str) -> Result<(), Problem> {
             settings.trusted = TrustedNamespaces::new(list.split(','), kinds::names::SECRET_NAMESPACE)
         }
         Some(("observe", state)) => settings.observes_only = is_on(state)?,
-        Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
-        Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
-        Some(("managed-ids", state)) => settings.skips_managed_ids = !is_on(state)?,
-        Some(("share-zones", state)) => settings.shares_zones = is_on(state)?,
+        Some(("guards", state)) => {
+            settings.skips_deletion_guards = !is_on(state)?;
+            settings.skips_data_protection = settings.skips_deletion_guards;
+        }
+        Some(("protect-data", state)) => {
+            settings.skips_data_protection = !is_on(state)?;
+            settings.skips_deletion_guards &= settings.skips_data_protection;
+        }
         Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
         Some(("grace", time)) => settings.rename_grace = duration(time)?,
         Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
@@ -95,15 +99,7 @@ fn set_setting(settings: &mut Settings, word: &str) -> Result<(), Problem> {
 
 /// Sets what the chart gives the operator with the values of `kflare init`, except leader election.
 fn set_init_values(setup: &mut Setup, first: &mut ClusterSpec) {
-    let settings = &mut setup.operator.settings;
-    settings.protects_data = INIT_VALUES.protect_data;
-    settings.skips_managed_ids = !INIT_VALUES.protect_managed_ids;
-    settings.shares_zones = INIT_VALUES.share_zones;
-    settings.rename_grace = values::RENAME_GRACE_PERIOD;
-    settings.token_check_interval = values::TOKEN_CHECK_INTERVAL;
-    settings.token_expiry_warning = values::TOKEN_EXPIRY_WARNING;
-    setup.operator.host_check_interval = Some(values::HOST_CHECK_INTERVAL);
-    setup.operator.rate_limit = Some(values::CLOUDFLARE_RATE_LIMIT);
+    values::set_default_timings(&mut setup.operator);
     setup.drift = Some(values::DRIFT_CHECK_INTERVAL);
     setup.ingress = Some(DefaultTunnelFlags::Account);
     setup.connector = true;
@@ -154,7 +150,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 35] = [
+const WORLD_OPTIONS: [&str; 33] = [
     "empty",
     "stopped",
     "values=",
@@ -177,8 +173,6 @@ const WORLD_OPTIONS: [&str; 35] = [
     "grace=",
     "guards=",
     "protect-data=",
-    "managed-ids=",
-    "share-zones=",
     "adopt-identical=",
     "host-check=",
     "token-check=",

@@ -85,7 +85,7 @@ pub(super) fn too_frequent(
     senders: impl Fn(&Line) -> usize,
 ) -> Vec<String> {
     let mut sends: BTreeMap<_, Vec<&Line>> = BTreeMap::new();
-    for line in requests.iter().filter(|line| line.method != "GET" && is_answered(line)) {
+    for line in requests.iter().filter(|line| line.is_write() && is_answered(line)) {
         sends.entry((&line.method, &line.path, &line.body, &line.who)).or_default().push(line);
     }
     let described = sends.into_iter().filter_map(|((method, path, ..), lines)| {

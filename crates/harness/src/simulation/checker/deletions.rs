@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, Model, SettingsModel, listed};
 use super::products::{json, publishes, runs};
-use super::tenants;
 use super::transforms::TRANSFORMS;
+use super::{protected_data, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, before, named_ids};
 use crate::simulation::object::{annotation, is_going, items, key, text};
@@ -45,12 +45,13 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
             let Some(owner) = owners.last().filter(|_| !owners.iter().copied().any(says_delete)) else {
                 return Vec::new();
             };
-            let earlier = at_stake(facts, facts.changes.iter().filter(|it| it.at < since), owner, since);
+            let earlier =
+                at_stake(world, facts, facts.changes.iter().filter(|it| it.at < since), owner, since);
             let preceding = &facts.changes[..position];
             let preceding = preceding
                 .iter()
                 .filter(|it| !is_part_of(it, change, &requests) || went_with_one_of(preceding, it));
-            at_stake(facts, preceding, owner, change.at)
+            at_stake(world, facts, preceding, owner, change.at)
                 .into_iter()
                 .filter(|it| earlier.contains(it))
                 .collect()
@@ -73,7 +74,7 @@ pub(super) fn must_wait(world: &World, facts: &History, resource: &Value, can_re
         facts.changes.iter().filter(|it| can_read || it.who != OUT_OF_BAND || it.kind != ChangeKind::Delete);
     is_going(resource)
         && !says_delete(resource)
-        && !at_stake(facts, known, resource, world.clock.now()).is_empty()
+        && !at_stake(world, facts, known, resource, world.clock.now()).is_empty()
 }
 
 /// Whether an object was deleted by another's deletion, rather than by a request of its own in the same instant.
@@ -130,6 +131,7 @@ pub(super) fn owns(resource: &Value, object: &Change) -> bool {
 
 /// Names what depended on the resource's object after these changes.
 fn at_stake<'c>(
+    world: &World,
     facts: &History,
     changes: impl Iterator<Item = &'c Change>,
     resource: &Value,
@@ -156,7 +158,7 @@ fn at_stake<'c>(
     });
     others
         .chain(transforms.chain(secrets).chain(hosts).map(Value::to_string))
-        .chain(rivals(facts, resource, own, time))
+        .chain(rivals(world, facts, resource, own, time))
         .collect()
 }
 
@@ -209,13 +211,11 @@ fn depends_on(other: &Change, own: &Change) -> bool {
 }
 
 /// Names the other resources that ask for the same data, and may use its account or look like a move.
-fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> Vec<String> {
+fn rivals(world: &World, facts: &History, resource: &Value, own: &Change, time: Timestamp) -> Vec<String> {
     let kind = text(resource, "/kind");
     let model = Model::of_kind(kind).unwrap_or(&Model::PLAIN);
-    // These kinds serve the whole account, so even a short gap between two objects harms every tenant.
-    let is_restricted = kinds::kind(kind).is_some_and(|it| it.restricted_to.is_some());
-    let is_irreplaceable = model.holds_data || !model.issued.is_empty() || is_restricted;
-    if !(is_irreplaceable || matches!(own.object, ObjectKind::Zone | ObjectKind::Tunnel)) {
+    let is_restricted = kinds::kind(kind).is_some_and(|kind| kind.restricted_to.is_some());
+    if !protected_data::has_data(world, resource, own, time) {
         return Vec::new();
     }
     let name = |of: &Value| model.key(&of["spec"]);
@@ -234,20 +234,13 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
         tenants::is_allowed(facts, account, &key(other).0, time)
             && (!is_restricted || account["spec"]["allowedNamespaces"].is_null())
     };
-    let project = |of: &Value| {
-        let project = facts.named("PagesProject", &key(of).0, text(of, "/spec/projectRef/name"), time);
-        project.map(|it| &it["spec"]["name"])
-    };
     let asks = |other: &&Value| {
         !is_going(other)
-            // A Pages domain cannot pass to another project.
-            && project(other) == project(resource)
             && key(other) != key(resource)
             && (name(other) == name(resource) || annotation(other, names::ADOPT_ID) == own.id)
             && (named_ids(kind, other).is_empty() || owns(other, own))
             && account(other).map_or(key(other).0 == key(resource).0, |it| {
-                account_id(other) == account_id(resource)
-                    && (is_move(other) || may_use(it, other))
+                account_id(other) == account_id(resource) && (is_move(other) || may_use(it, other))
             })
     };
     facts

@@ -104,7 +104,7 @@ fn a_deletion_may_not_wait_for_an_object_that_is_unused_or_gone() {
 fn a_deletion_beside_a_lasting_rival_is_detected() {
     let kv = |name| in_account("KVNamespace", name, json!({ "title": "cache" }));
     let script = format!(
-        "{}settle\ncrash\n{}delete kvnamespace/it\nadvance 20m\ncf delete kv cache",
+        "{}settle\ncf set kv cache keys=1\ncrash\n{}delete kvnamespace/it\nadvance 20m\ncf delete kv cache",
         kv("it"),
         kv("rival")
     );
@@ -113,22 +113,19 @@ fn a_deletion_beside_a_lasting_rival_is_detected() {
 
 #[test]
 fn a_deletion_beside_a_rival_that_may_use_the_object_is_detected() {
-    let project = in_account("PagesProject", "it", json!({ "name": "site", "productionBranch": "main" }));
-    let spec =
-        json!({ "projectRef": { "name": "it" }, "zoneRef": { "name": "it" }, "name": "www.example.com" });
-    let domain = |name| resource("PagesDomain", name, &spec);
-    let provider =
-        |name| in_account("AccessIdentityProvider", name, json!({ "name": "pin", "type": "onetimepin" }));
-    let monitor =
-        |name| in_account("LoadBalancerMonitor", name, json!({ "description": "shop", "type": "https" }));
-    for (first, rival, kind, object) in [
-        (zone() + &project + &domain("it"), domain("rival"), "pagesdomain", "pages-domain www.example.com"),
-        (provider("it"), provider("rival"), "accessidentityprovider", "access-identity-provider pin"),
-        (monitor("it"), monitor("rival"), "loadbalancermonitor", "load-balancer-monitor shop"),
+    let project = json!({ "name": "site", "productionBranch": "main" });
+    let provider = json!({ "name": "pin", "type": "onetimepin" });
+    for (kind, spec, object, data) in [
+        ("PagesProject", project, "pages-project site", "deployments=1"),
+        ("Queue", json!({ "name": "jobs" }), "queue jobs", "backlog=1"),
+        ("AccessIdentityProvider", provider, "access-identity-provider pin", "scim_config.enabled=true"),
     ] {
-        let script =
-            format!("{first}settle\ncrash\n{rival}delete {kind}/it\nadvance 20m\ncf delete {object}");
-        assert!(found(&script, deletions::collateral).contains("rival"), "{kind}");
+        let (first, rival) = (in_account(kind, "it", spec.clone()), in_account(kind, "rival", spec));
+        let deletion = format!("delete {}/it\nadvance 20m\ncf delete {object}", kind.to_lowercase());
+        for (fill, is_found) in [(format!("cf set {object} {data}\n"), true), (String::new(), false)] {
+            let script = format!("{first}settle\ncrash\n{fill}{rival}{deletion}");
+            assert_eq!(found(&script, deletions::collateral).contains("rival"), is_found, "{kind}");
+        }
     }
 }
 

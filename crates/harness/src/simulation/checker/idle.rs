@@ -156,7 +156,7 @@ pub(super) fn noise(written: &Written, since: Timestamp, excused: &Excused) -> V
     }
     let changes = written.changes.iter().filter(|change| change.at > since && change.who != OUT_OF_BAND);
     broken.extend(changes.map(|change| format!("{} changes at Cloudflare at {}", change.id, change.at)));
-    let is_write = |line: &&Line| line.at > since && !["GET", "HEAD"].contains(&line.method.as_str());
+    let is_write = |line: &&Line| line.at > since && line.is_write();
     let sent = written.requests.iter().filter(is_write).filter(|line| !excused.is_refused(line));
     broken.extend(
         sent.map(|line| format!("{} {} is sent at {}: {}", line.method, line.path, line.at, line.status)),

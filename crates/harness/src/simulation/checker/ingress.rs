@@ -168,7 +168,7 @@ mod tests {
                 r#"world gateway=on stopped
                 cf create zone example.com status=active
                 cf create record web CNAME content=example.net
-                cf create record _ctic_managed.web TXT content="{{\"controller\":\"{}\",\"tunnel\":\"edge\"}}" "comment=managed by cloudflare-tunnel-ingress-controller, tunnel [edge]"
+                cf create record _ctic_managed.web TXT content="{{\"controller\":\"{}\",\"tunnel\":\"edge\"}}" "comment=managed by kflare, tunnel [edge]"
                 apply base.yaml native.yaml
                 annotate gateway/public kflare.dev/adopt-hosts={listed}.example.com
                 start

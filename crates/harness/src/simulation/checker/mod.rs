@@ -146,7 +146,7 @@ pub(super) fn drawn_promises(world: &World) -> Problems {
     in_every_cluster(world, |world, facts| {
         let Problems { mut safety, mut other } = always_promised(world, facts);
         safety.extend(deletions::collateral(world, facts));
-        safety.extend(protected_data::destroyed(&world.options().operator, facts));
+        safety.extend(protected_data::destroyed(world, &world.options().operator, facts));
         safety.extend(settings::unmanaged_writes(facts));
         safety.extend(paused::forbidden_writes(facts));
         safety.extend(traffic::vanished(facts));
@@ -194,7 +194,7 @@ pub(super) fn waits_for_data(world: &World, object: &Value) -> bool {
 
 /// The deletions that `--protect-data` should have held. [`drawn_promises`] includes them.
 pub(super) fn unconfirmed_deletions(world: &World) -> Vec<String> {
-    protected_data::destroyed(&world.options().operator, &History::of(world))
+    protected_data::destroyed(world, &world.options().operator, &History::of(world))
 }
 
 /// Resources that say Ready and are not.

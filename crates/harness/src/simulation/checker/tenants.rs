@@ -1,4 +1,4 @@
-//! Evaluates an account's `spec.allowedNamespaces` and `--share-zones` for the checkers, following their documentation.
+//! Evaluates an account's `spec.allowedNamespaces` for the checkers, following their documentation.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -12,12 +12,11 @@ pub(super) fn is_allowed(facts: &History, account: &Value, namespace: &str, at: 
     path(account, "/spec/allowedNamespaces").is_none_or(|rule| includes(facts, rule, namespace, at))
 }
 
-/// True when `--share-zones` opens a Zone to the namespace now: it may use the Zone's account, and is no tenant.
+/// True when a Zone is open to the namespace now: it may use the Zone's account, and is no tenant.
 pub(super) fn shares_zone(world: &World, facts: &History, zone: &Value, namespace: &str) -> bool {
     let settings = &world.options().operator.settings;
     let account = world.kubernetes.get("CloudflareAccount", None, text(zone, "/spec/accountRef/name"));
-    settings.shares_zones
-        && !settings.trusted.is_tenant(namespace)
+    !settings.trusted.is_tenant(namespace)
         && account.is_some_and(|account| is_allowed(facts, &account, namespace, world.clock.now()))
 }
 

@@ -4,8 +4,8 @@ use super::code::{Code, ToCode, literal};
 use super::form;
 use crate::project::Kind;
 use crate::table::{
-    After, ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy, Reference,
-    Routes, Ruleset, Secret, Settings, Singleton, Table, Type, Unset,
+    After, Contents, ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy,
+    Reference, Routes, Ruleset, Secret, Settings, Singleton, Table, Type, Unset,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
@@ -33,7 +33,9 @@ pub(super) fn of(kind: &Kind) -> String {
         routes: routes(&table.routes),
         identity: identity(table),
         errors: Code::Slice(table.errors.iter().map(error).collect()),
-        deletion_warning, holds_data, loses, contents, must_be_read, list_name,
+        deletion_warning, holds_data, loses,
+        contents: Code::Slice(table.contents.iter().map(|entry| contents(entry, table)).collect()),
+        open_to_account, must_be_read, list_name,
         permissions: permissions(table),
         hosts: Code::option(table.hosts.as_ref().map(|it| literal!(it => Hosts { kind, grants }))),
         parent_read: Code::option(parent_read(table)),
@@ -50,6 +52,14 @@ pub(super) fn of(kind: &Kind) -> String {
     });
     let summary = table.summary.trim();
     format!("/// {summary}\n{};\n", row.after("pub(crate) static KIND: Kind = ", 0))
+}
+
+fn contents(entry: &Contents, table: &Table) -> Code {
+    literal!(entry => Contents {
+        read: variant("ContentsRead", entry.read),
+        path: Code::text(entry.path.as_ref().unwrap_or(&table.routes.item)),
+        at, empty, optional,
+    })
 }
 
 fn after(After { kind, reason }: &After) -> Code {

@@ -61,11 +61,16 @@ fn words(project: &Project, kind: &Kind) -> Option<Vec<(&'static str, String)>> 
     };
     let is_asynchronous =
         table.spec.iter().any(|field| field.own_call.as_ref().is_some_and(|call| call.operation.is_some()));
+    let resource = format!("{}/{}", table.singular, sample.name);
+    // A kind that needs no command to fill it has something to lose from the start.
+    let always_waits = table.loses.is_some() && table.promises.fill.is_none();
+    let confirm = format!("annotate {resource} {}/deletion-policy=delete", project.manager.group);
     Some(vec![
+        ("confirm", if always_waits { confirm } else { String::new() }),
         ("wait", if is_asynchronous { OPERATION_WAIT } else { "" }.to_owned()),
         ("group", project.manager.group.clone()),
         ("kind", table.singular.clone()),
-        ("resource", format!("{}/{}", table.singular, sample.name)),
+        ("resource", resource),
         ("ready", table.ready.clone()),
         ("conflict", table.identity.conflict.clone()?),
         ("product", scenarios.product.clone()),

@@ -44,7 +44,7 @@ pub static HOOKS: Hooks = hooks! {
         described: |it| derived::described(&KIND, it).filter(|_| !text(it, "domain").is_empty()),
     }
     deletion {
-        has_nothing_to_lose: policies::only_bypass,
+        has_nothing_to_lose: |wire| !has_private_destinations(wire),
         unmanaged: |it, wire| policies::unlisted(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
     }
     exposure {

@@ -33,12 +33,6 @@ fn is_linked(policy: &Value, wanted: &Value) -> bool {
     items(wanted, "policies").iter().any(|it| !is_own(it) && id(it) == id(policy))
 }
 
-/// Whether an object's policies only bypass, so that no token has its audience tag.
-pub(super) fn only_bypass(wire: &Value) -> bool {
-    let policies = items(wire, "policies");
-    !policies.is_empty() && policies.iter().all(|policy| policy["decision"] == "bypass")
-}
-
 pub(super) fn applied(spec: &Value) -> Option<&'static str> {
     items(spec, "policies").iter().any(is_own).then_some(OWN)
 }

@@ -6,6 +6,7 @@
 
 mod access;
 mod crd;
+mod deletion;
 mod inputs;
 mod name_claims;
 mod route_hosts;
@@ -30,6 +31,7 @@ use tokio::time::Instant;
 
 pub use self::access::{Access, AccessSource, access, place};
 pub use self::crd::crd;
+pub use self::deletion::{kept_objects, users};
 pub use self::inputs::{inputs, read_input};
 pub use self::route_hosts::route_hosts;
 use self::view::{CacheView, has_foreign_parent};

@@ -1,5 +1,4 @@
-//! Tells the members that act on hostnames which namespace has each, with which rules routes serve it, and which route
-//! names an application.
+//! Tells the members that act on hostnames which namespace has each, and with which rules routes serve it.
 
 use std::sync::Arc;
 
@@ -47,12 +46,6 @@ pub fn route_hosts(state: &State, snapshot: &mut Snapshot) {
         let routes = listed(rules.map(|rules| Arc::new(OfIndex(rules)) as Arc<dyn RouteHosts>));
         for member in members.values_mut().filter(|member| needs_rules(member)) {
             member.host_owners.routes = routes.clone();
-        }
-    }
-    let Some(index) = &state.routing else { return };
-    for member in members.values_mut().filter(|member| member.kind.name == APPLICATION_KIND) {
-        if member.settings.protects_data || member.object.is_deleting() {
-            member.named_by = index.named_by(&member.object);
         }
     }
 }

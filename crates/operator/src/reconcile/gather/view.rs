@@ -250,6 +250,10 @@ impl<'c> CacheView<'c> {
                 continue;
             }
             member.dependents.push(child.to_string());
+            let is_going = cache.is_going(child);
+            let is_new = cache.created(child) > member.object.metadata.deletion_timestamp;
+            member.has_leaving_users |= is_going;
+            member.new_dependents += usize::from(is_new && !is_going);
             member.has_dependent_credential |= of.traits().is_credential;
             if let Some(Lookup::Found(child)) =
                 of.traits().has_bindings.then(|| cache.get(of.name, &child.key))
@@ -278,7 +282,7 @@ impl<'c> CacheView<'c> {
         }
         for member in members.values_mut().filter(|member| may_have_one(member)) {
             member.successor = successors.of(member);
-            member.wanted_by = successors.wanting(member);
+            (member.wanted_by, member.wanted_by_unready) = successors.wanting(member);
         }
     }
 

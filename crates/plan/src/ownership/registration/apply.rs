@@ -77,7 +77,7 @@ pub(crate) fn guard(
     notes: RegistryRequest,
 ) -> Result<Step, Hold> {
     let member = task.member;
-    if policy::is_observed(member) || step == Ok(Step::Reading) {
+    if policy::is_observed(member) || matches!(step, Ok(Step::Reading | Step::ReadingLease)) {
         return step;
     }
     ensure_name_is_not_reserved(task)?;

@@ -1,8 +1,6 @@
 //! Applies the registry to a resource that is being deleted. Its object stays if another cluster holds it, and the deletion
 //! waits if that cluster may be lost.
 
-use std::time::Duration;
-
 use kinds::{Kind, Reason, names};
 
 use super::lookup;
@@ -11,6 +9,7 @@ use crate::dns::{Action, Cause};
 use crate::limits::{POLL_INTERVAL_MAX, POLL_INTERVAL_MIN};
 use crate::model::create_intent::CreateIntent;
 use crate::model::step::Step;
+use crate::model::{KeptObject, Obstacle};
 use crate::ownership::patches::release;
 use crate::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::{Event, Hold, Member};
@@ -43,10 +42,10 @@ pub(crate) fn before_deletion(member: &Member, peers: Peers) -> Result<Option<St
         }
         Verdict::Keep(_) => Ok(Some(withdraw(registry, member))),
         Verdict::AwaitRenewal(why, object) => {
-            announce(registry, member, object).map(Some).ok_or_else(|| postponed(&why, POLL_INTERVAL_MIN))
+            announce(registry, member, object).map(Some).ok_or_else(|| postponed(&why, Obstacle::Temporary))
         }
-        Verdict::AwaitTunnel(why) => Err(postponed(&why, POLL_INTERVAL_MIN)),
-        Verdict::Postpone(why) => Err(postponed(&why, POLL_INTERVAL_MAX)),
+        Verdict::AwaitTunnel(why) => Err(postponed(&why, Obstacle::Temporary)),
+        Verdict::Postpone(why) => Err(postponed(&why, Obstacle::Other)),
         Verdict::Wait(why) => {
             let message = format!(
                 "{why}; the deletion waits, unless you annotate the resource with {}: retain",
@@ -57,12 +56,13 @@ pub(crate) fn before_deletion(member: &Member, peers: Peers) -> Result<Option<St
     }
 }
 
-fn postponed(why: &str, retry_after: Duration) -> Hold {
+fn postponed(why: &str, obstacle: Obstacle) -> Hold {
+    let retry_after = if obstacle == Obstacle::Temporary { POLL_INTERVAL_MIN } else { POLL_INTERVAL_MAX };
     let message = format!(
         "the deletion waits, because {why}; to keep the object instead, annotate the resource with {}: retain",
         names::DELETION_POLICY
     );
-    Hold { retry_after: Some(retry_after), ..Hold::new(Reason::InUse, message) }
+    Hold { retry_after: Some(retry_after), obstacle, ..Hold::new(Reason::InUse, message) }
 }
 
 /// Returns the step that withdraws the member's entries while its deletion waits for a renewal. A peer that deletes its
@@ -223,7 +223,8 @@ fn ensure_registry_survives(registry: &Registry, member: &Member) -> Result<(), 
         "the zone has the ownership registry, so its deletion waits while {users}; to keep the zone, annotate this resource with {}: retain",
         names::DELETION_POLICY
     );
-    Err(Hold::new(Reason::InUse, message))
+    let obstacle = Obstacle::temporary_if(registry.others().any(|other| is_live_peer(member, other)));
+    Err(Hold { obstacle, ..Hold::new(Reason::InUse, message) })
 }
 
 /// Returns true if the registry lists another living cluster, or one of another owner.
@@ -237,6 +238,20 @@ pub(crate) fn holder_of_affected<'m>(member: &'m Member, kind: &Kind, id: &str) 
     let registry = member.registry.as_deref()?;
     let object = registry.object(kind, &kind.partition(&member.object), id);
     registry.last_known(Query::new(object, expiry_of(kind))).other_holder()
+}
+
+/// Whether another cluster has the member's owner and still runs, so that it may be about to delete its resources too.
+pub(crate) fn is_live_peer(member: &Member, other: &Cluster) -> bool {
+    member.registry.as_deref().is_some_and(|registry| {
+        other.owner == registry.identity.owner && registry.may_be_serving(other) && !registry.is_silent(other)
+    })
+}
+
+/// Whether another cluster, which is not known to be lost, holds an object that this one has kept.
+pub(crate) fn is_held_elsewhere(registry: &Registry, kind: &Kind, kept: &KeptObject) -> bool {
+    let object = registry.object(kind, &kept.partition, &kept.id);
+    let situation = registry.last_known(Query::new(object, Expiry::WithCluster));
+    situation.other_holder().is_some_and(|other| registry.may_be_serving(other) && !registry.is_silent(other))
 }
 
 /// Brings the registry up to date before an account is deleted, and its token with it.

@@ -16,7 +16,8 @@ mod standby;
 
 pub(crate) use self::apply::guard;
 pub(crate) use self::deletion::{
-    Peers, before_deletion, event, has_other_clusters, holder_of_affected, last_update, withdraw_entries,
+    Peers, before_deletion, event, has_other_clusters, holder_of_affected, is_held_elsewhere, is_live_peer,
+    last_update, withdraw_entries,
 };
 pub(crate) use self::lookup::{is_shared, other_manager, reclaimable, rotated_by_peers, take_from};
 pub(crate) use self::pointer::{Pointer, Serving, ensure_may_recreate, is_in_reach, lists_all_parents};

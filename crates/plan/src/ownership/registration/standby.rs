@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kinds::reason::Retry;
+use kinds::retry::Retry;
 use kinds::{Reason, names};
 
 use super::lookup;

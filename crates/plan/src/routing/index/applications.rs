@@ -1,23 +1,20 @@
-//! Connects routes and Access applications: the routes to reconcile when an application changes, the route that names an
-//! application, and the paths that become public.
+//! Connects routes and Access applications: the routes to reconcile when an application changes, and the paths that become
+//! public.
 
 use std::collections::BTreeSet;
 
 use kinds::hooks::access_application::overlaps;
+use kinds::names::ACCESS;
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{ACCESS, USED_BY};
-use kinds::{Key, Reason, Resource};
+use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::store::Row;
 use super::{Index, TunnelSource};
-use crate::model::NamedBy;
 use crate::model::finding::Scope;
-use crate::routing::model::{
-    Application, Notice, Resources, Role, Severity, Wakes, Watched, account_kind, covering,
-};
+use crate::routing::model::{Application, Notice, Resources, Role, Severity, Wakes, account_kind, covering};
 use crate::routing::source::gateway::GATEWAYS;
-use crate::routing::source::{RouteSource, SOURCES, member_of};
+use crate::routing::source::member_of;
 use crate::routing::tunnel::opened::{Opened, checked, opened, protected};
 use crate::routing::tunnel::rules::Rule;
 use crate::{MemberId, RouteKey};
@@ -87,50 +84,6 @@ impl Index {
             self.store_mut(from.route).rows.entry(key).and_modify(|row| row.changed = count);
         }
         self.wake_rules(wakes);
-    }
-
-    /// Finds a route that names an application. The one that its annotation records comes first, so that this seldom changes.
-    #[must_use]
-    pub fn named_by(&self, application: &Resource) -> NamedBy {
-        let (own, recorded) = (application.key(), application.annotation(USED_BY));
-        let (mut naming, mut is_edited) = (Vec::new(), false);
-        for (from, key, row) in self.routes_in(&own.namespace) {
-            let route = format!("{}/{}", from.route.kind, key.name);
-            let is_recorded = recorded == Some(&route);
-            if row.served_application(from.route) == Some(&own.name) {
-                naming.push((route, row.is_deleting, is_recorded));
-            } else if row.application.as_deref() != Some(&own.name) {
-                is_edited |= is_recorded;
-            }
-        }
-        match naming.into_iter().min_by_key(|(_, is_deleting, is_recorded)| (*is_deleting, !is_recorded)) {
-            Some((route, true, _)) => NamedBy::DeletedRoute(route),
-            Some((route, false, _)) => NamedBy::Route(route),
-            None if is_edited => NamedBy::EditedRoute,
-            None => NamedBy::NoRoute,
-        }
-    }
-
-    fn routes_in(&self, namespace: &str) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> {
-        let watched = SOURCES.iter().filter(|from| self.watches(from.route));
-        watched.filter_map(|from| Some((*from, self.watched.stores.get(from.route.kind)?))).flat_map(
-            move |(from, store)| {
-                let rows = store.rows.range(Key::new(namespace, "")..);
-                rows.take_while(move |(key, _)| key.namespace == namespace)
-                    .map(move |(key, row)| (from, key, &**row))
-            },
-        )
-    }
-
-    /// Queues the applications that a route has begun or ceased to name, so that they record it.
-    pub(super) fn wake_named(&self, of: Watched, route: &Key, before: Option<&str>, wakes: &mut Wakes) {
-        let now = self.row(of.kind, route).and_then(|row| row.served_application(of));
-        if !self.settings.protects_data || now == before {
-            return;
-        }
-        for name in [before, now].into_iter().flatten() {
-            wakes.push(MemberId { kind: APPLICATION_KIND, key: Key::new(&route.namespace, name) });
-        }
     }
 
     /// Returns the deleted applications of these hosts. A write for such a host may have ended their wait.

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::Timestamp;
 use kinds::Key;
 use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::names::routing::PARAMETERS_KIND;
@@ -14,19 +15,34 @@ use super::view::{Routed, RoutingView};
 use crate::dns::ZoneInfo;
 use crate::dns::host::covers;
 use crate::dns::zone::{Zone, zone_of};
-use crate::model::{Member, MemberId};
+use crate::model::{Member, MemberId, RouteKey};
 use crate::routing::model::{ANY_ROUTES, DefaultTunnelAccess, Resources, account_kind, zone_kind};
 
+/// A route, or something like it, that blocks a deletion.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Dependent {
+    /// Its name in messages.
+    pub name: String,
+    /// Whether it stops blocking by itself.
+    pub is_leaving: bool,
+    /// The creation time of a route that stays.
+    pub created: Option<Timestamp>,
+}
+
 /// The placeholder dependent that blocks a deletion until the routes have been listed.
-fn unlisted() -> Vec<String> {
-    vec![format!("the {ANY_ROUTES}, which have not been listed yet")]
+fn unlisted() -> Vec<Dependent> {
+    vec![Dependent {
+        name: format!("the {ANY_ROUTES}, which have not been listed yet"),
+        is_leaving: true,
+        created: None,
+    }]
 }
 
 impl Index {
     /// The routes that must stop using a resource before it is deleted. Applies to Tunnels and to the default
     /// tunnel's CloudflareAccount.
     #[must_use]
-    pub fn dependents(&self, member: &MemberId) -> Vec<String> {
+    pub fn dependents(&self, member: &MemberId) -> Vec<Dependent> {
         let source = match self.default_account() {
             _ if member.kind == PARAMETERS_KIND => TunnelSource::Tunnel(member.key.clone()),
             Some(account) if account == *member => TunnelSource::Default,
@@ -42,7 +58,7 @@ impl Index {
     }
 
     /// The routes that use a tunnel, or may still have rules or records there.
-    fn routes_through(&self, source: &TunnelSource, view: &RoutingView) -> Vec<String> {
+    fn routes_through(&self, source: &TunnelSource, view: &RoutingView) -> Vec<Dependent> {
         let Some(served) = self.of(source) else { return Vec::new() };
         let is_its = |one: &&Routed| {
             self.may_use(view, one, source)
@@ -52,12 +68,29 @@ impl Index {
         // A released route may still have rules or records there.
         let released = view.released.keys().filter(|_| !served.was_never_ours());
         let all = exposed.map(|one| &one.exposed.route.key).chain(released);
-        let all: Vec<String> = all.map(|key| key.member().to_string()).collect();
+        let all = Vec::from_iter(all.map(|key| self.dependent(key, view)));
         let has_more = || self.is_handing_over(view, served) || self.may_have_records(served, view);
         if all.is_empty() && *source != TunnelSource::Default && has_more() {
-            return vec!["the rules and DNS records of hosts that used this tunnel".to_owned()];
+            let name = "the rules and DNS records of hosts that used this tunnel".to_owned();
+            return vec![Dependent { name, is_leaving: true, created: None }];
         }
         all
+    }
+
+    fn dependent(&self, route: &RouteKey, view: &RoutingView) -> Dependent {
+        let is_leaving = self.is_deleted(route) || view.released.contains_key(route);
+        let row = if is_leaving { None } else { self.row(route.kind, &route.key()) };
+        let created = row.and_then(|row| row.object().metadata.creation_timestamp);
+        Dependent { name: route.member().to_string(), is_leaving, created }
+    }
+
+    /// Whether a deleted route of this namespace may still have rules or records.
+    #[must_use]
+    pub fn has_leaving_routes(&self, namespace: &str) -> bool {
+        let Some(view) = self.view() else { return true };
+        let prepared =
+            view.exposed.iter().filter(|route| route.is_prepared()).map(|route| &route.exposed.route.key);
+        prepared.chain(view.released.keys()).any(|key| key.namespace == namespace && self.is_deleted(key))
     }
 
     /// Counts the dependents of a Tunnel that need not hold it up once routes lead to another Tunnel that asks for its
@@ -137,7 +170,7 @@ impl Index {
 
     /// The routes or connectors that would break if this resource's Cloudflare object were deleted.
     #[must_use]
-    pub fn tenants(&self, member: &MemberId, cache: &dyn Resources) -> Vec<String> {
+    pub fn tenants(&self, member: &MemberId, cache: &dyn Resources) -> Vec<Dependent> {
         if member.kind == zone_kind() {
             return self.tenants_of_zone(member, cache);
         }
@@ -152,13 +185,14 @@ impl Index {
         let runs = self.settings.config.connector.is_some()
             && !self.of(&TunnelSource::Default).is_some_and(ManagedTunnel::was_never_ours);
         if runs {
-            tenants.push("the connectors of --cloudflare-tunnel-name".to_owned());
+            let name = "the connectors of --cloudflare-tunnel-name".to_owned();
+            tenants.push(Dependent { name, is_leaving: false, created: None });
         }
         tenants
     }
 
     /// The routes whose records would be deleted with a zone. When in doubt, a route is included.
-    fn tenants_of_zone(&self, zone: &MemberId, cache: &dyn Resources) -> Vec<String> {
+    fn tenants_of_zone(&self, zone: &MemberId, cache: &dyn Resources) -> Vec<Dependent> {
         let Some(id) = cache.external_id(zone.kind, &zone.key) else { return Vec::new() };
         let Some(view) = self.view() else { return unlisted() };
         let object = cache.get(zone.kind, &zone.key);
@@ -189,7 +223,7 @@ impl Index {
         exposed
             .map(|one| &one.exposed.route.key)
             .chain(released)
-            .map(|key| key.member().to_string())
+            .map(|key| self.dependent(key, &view))
             .collect()
     }
 }

@@ -9,7 +9,7 @@ mod applications;
 pub(crate) mod attribution;
 mod balancers;
 mod connector;
-mod dependents;
+pub mod dependents;
 mod desired;
 mod gateways;
 mod grace;
@@ -236,8 +236,6 @@ impl Index {
         let count = self.watched.changes + 1;
         let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
         let asks_for_recheck = from.is_some() && self.asks_for_recheck(of.kind, &object);
-        let application =
-            self.row(of.kind, &key).and_then(|row| row.served_application(of)).map(str::to_owned);
         let change = self.watched.stores.entry(of.kind).or_default().apply(
             of,
             object,
@@ -245,7 +243,6 @@ impl Index {
             count,
             &self.settings.config.sources,
         );
-        self.wake_named(of, &key, application.as_deref(), wakes);
         if of.is_shared() {
             self.share(of, &key);
         }

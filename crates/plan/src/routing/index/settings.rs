@@ -13,8 +13,6 @@ pub struct Settings {
     pub config: Arc<RoutingConfig>,
     /// The value of `--deletion-guards`.
     pub deletion_guards: bool,
-    /// The value of `--protect-data`.
-    pub protects_data: bool,
     /// The value of `--default-deletion-policy`.
     pub default_deletion: Deletion,
     /// The value of `--rename-grace-period`.
@@ -33,7 +31,6 @@ impl Settings {
         Self {
             config: Arc::new(config),
             deletion_guards: true,
-            protects_data: false,
             default_deletion: Deletion::default(),
             rename_grace: Duration::ZERO,
             has_registry: false,

@@ -53,12 +53,6 @@ pub(crate) struct Resolved {
 }
 
 impl Row {
-    /// The application that the route names, unless it is an Ingress that kflare does not serve. The routes of a published
-    /// Gateway have no finalizer to tell that by.
-    pub(crate) fn served_application(&self, of: Watched) -> Option<&str> {
-        if self.is_prepared || of.is_optional { self.application.as_deref() } else { None }
-    }
-
     pub(crate) fn object(&self) -> Resource {
         // The store serialized these bytes itself, so they parse.
         serde_json::from_slice(&self.bytes).unwrap_or_default()

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::hooks::access_application::{covers, split, unprotected_hosts};
 use kinds::json::items;
 use kinds::names::PAUSED;
+use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Key, Reason, Resource};
 use serde::Serialize;
 
@@ -41,6 +42,10 @@ pub(crate) struct Application {
     domains: Vec<String>,
     /// Whether its spec is about to be reconciled for the first time.
     pub(crate) is_pending: bool,
+    /// Its `spec.domain`, as long as its status has no object.
+    wanted_domain: Option<String>,
+    /// Whether a predecessor has given it its object, which the status does not show yet.
+    pub(crate) has_inherited: bool,
     /// The host patterns that it is expected to protect, but does not yet.
     pub(crate) unprotected: BTreeSet<String>,
     /// The setting through which it admits requests without a token.
@@ -96,7 +101,16 @@ impl Application {
         };
         let domains = object.status["cloudflareMetadata"]["domains"].as_array().into_iter().flatten();
         let reported = object.condition().and_then(|ready| ready["observedGeneration"].as_i64());
+        let kind = kinds::kind(APPLICATION_KIND);
+        let is_unrecorded = !object.is_deleting()
+            && kind.is_some_and(|kind| object.status_str(kind.identity.status).is_none());
+        let has_label = kind.is_some_and(|kind| kind.external_id(object).is_some());
         Self {
+            wanted_domain: is_unrecorded
+                .then(|| object.spec_str("/domain"))
+                .flatten()
+                .map(str::to_ascii_lowercase),
+            has_inherited: is_unrecorded && has_label && object.condition().is_some(),
             account: account.map(str::to_owned),
             check,
             domains: domains.filter_map(|one| Some(one.as_str()?.to_ascii_lowercase())).collect(),
@@ -110,6 +124,12 @@ impl Application {
             },
             bypass,
         }
+    }
+
+    /// Whether it is a new name for `other`, which is in its namespace and has the object that it asks for.
+    pub(crate) fn succeeds(&self, other: &Self) -> bool {
+        let has_domain = self.wanted_domain.as_ref().is_some_and(|domain| other.domains.contains(domain));
+        has_domain && other.check.is_ok() && (self.account.is_none() || other.account == self.account)
     }
 
     /// The host pattern and the path, without a final wildcard, of each address.

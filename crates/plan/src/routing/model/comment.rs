@@ -145,10 +145,7 @@ mod tests {
     #[test]
     fn templates_are_read_as_go_reads_them() {
         for (text, expected) in [
-            (
-                kinds::names::ingress::COMMENT_TEMPLATE,
-                "managed by cloudflare-tunnel-ingress-controller, tunnel [edge]",
-            ),
+            (kinds::names::ingress::COMMENT_TEMPLATE, "managed by kflare, tunnel [edge]"),
             ("{{.TunnelName}}/{{ .TunnelId }}/{{.Hostname}}", "edge/id/a.b"),
             ("a {{- .TunnelName -}} b", "aedgeb"),
             ("a{{/* nothing */}}b {{\"{\"}}{{`}`}} }}", "ab {} }}"),

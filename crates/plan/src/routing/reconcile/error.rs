@@ -5,7 +5,7 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use cf_api::error::{ApiError, Class as ErrorClass};
 use cf_api::request::PathError;
-use kinds::reason::Retry;
+use kinds::retry::Retry;
 
 use crate::limits::REJECTED_TOKEN_RECHECK;
 use crate::routing::model::notice::Notice;

@@ -6,7 +6,7 @@
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
-use kinds::names::{DEFAULT_TUNNEL, FORMER_ROUTES, TUNNEL_TAKEN, USED_BY};
+use kinds::names::{DEFAULT_TUNNEL, TUNNEL_TAKEN};
 use serde_json::Value;
 
 use super::step::{Flow, end, send};
@@ -131,17 +131,10 @@ pub(super) fn record(
 ) -> Flow<Act> {
     let mut act = annotate(source, (TUNNEL_TAKEN, id), seen, cx)?;
     let Request::Kubernetes(patch) = &mut act.request else { return Ok(act) };
-    let annotations = &mut patch.body["metadata"]["annotations"];
-    match (source, &cx.index.settings.config.flags) {
-        // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
-        (TunnelSource::Default, Some(flags)) => {
-            annotations[DEFAULT_TUNNEL] = id.map(|id| recorded_tunnels::value(&flags.name, id)).into();
-        }
-        // A later deletion must still know that the tunnel has served routes.
-        (TunnelSource::Tunnel(_), _) if id.is_none() && cx.index.settings.protects_data => {
-            annotations[USED_BY] = FORMER_ROUTES.into();
-        }
-        _ => {}
+    // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
+    if let (TunnelSource::Default, Some(flags)) = (source, &cx.index.settings.config.flags) {
+        let value = id.map(|id| recorded_tunnels::value(&flags.name, id));
+        patch.body["metadata"]["annotations"][DEFAULT_TUNNEL] = value.into();
     }
     Ok(act)
 }

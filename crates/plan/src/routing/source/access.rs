@@ -6,14 +6,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::names::{ACCESS, REQUIRE_ACCESS};
 use kinds::resource::Meta;
-use kinds::{Key, Resource};
+use kinds::{Key, Reason, Resource};
 
 use super::Topology;
 use super::interface::Inputs;
+use crate::model::finding::Scope;
 use crate::protective::{entries, letters, name_of, resembles};
 use crate::routing::model::{
-    Access, Application, DefaultBackend, Exposed, OriginSettings, Path, Requirement, RouteState, TokenCheck,
-    UNAVAILABLE, Watched, is_dns_name, warning,
+    Access, Application, DefaultBackend, Exposed, Notice, OriginSettings, Path, Requirement, RouteState,
+    Severity, TokenCheck, UNAVAILABLE, Watched, is_dns_name, warning,
 };
 
 /// Holds the description of a misspelled annotation in kflare's copy of a route. No real key can contain a space.
@@ -111,6 +112,30 @@ pub(crate) fn is_pending(requirement: &Requirement, inputs: &Inputs<'_>) -> bool
     requirement.iter().filter_map(|key| application(key, inputs)).any(|one| one.is_pending)
 }
 
+/// Returns the application that has the object which the required one asks for under a new name.
+pub(crate) fn predecessor(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Key> {
+    let key = requirement.as_ref().ok()?;
+    let renamed = application(key, inputs)?;
+    let all = inputs.topology.applications.as_ref()?.range(Key::new(&key.namespace, "")..);
+    let mut neighbours = all.take_while(|(other, _)| other.namespace == key.namespace);
+    neighbours.find(|(_, other)| renamed.succeeds(other)).map(|(other, _)| other.clone())
+}
+
+/// Returns the warning for a route whose application is the new name of another, and is not Ready yet. The old login is
+/// still in force, so the route keeps the rules that are protected.
+pub(crate) fn rename_warning(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Notice> {
+    let key = requirement.as_ref().ok()?;
+    let renamed =
+        application(key, inputs).filter(|required| required.check.is_err() && !required.is_pending)?;
+    if !renamed.has_inherited && predecessor(requirement, inputs).is_none() {
+        return None;
+    }
+    let text = format!(
+        "changes wait until {APPLICATION_KIND} {key} is Ready; to complete a rename, delete the {APPLICATION_KIND} that it replaces"
+    );
+    Some(Notice::of_source(Severity::Advisory, Reason::AccessNotReady, Scope::All, text))
+}
+
 impl Exposed {
     /// Protects all paths of a route, whatever else is wrong with it.
     pub(crate) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
@@ -129,7 +154,9 @@ impl Exposed {
                 reasons.entry(why).or_default();
             }
         }
-        let is_awaited = !reasons.is_empty() && is_pending(&requirement, inputs);
+        let renamed = rename_warning(&requirement, inputs);
+        let is_awaited = !reasons.is_empty() && (renamed.is_some() || is_pending(&requirement, inputs));
+        self.notices.extend(renamed);
         if !is_awaited && !self.is_paused() && self.standing != RouteState::Going {
             for (why, hosts) in &reasons {
                 let texts = self.about_hosts(format!("requests return 503, because {why}"), hosts);

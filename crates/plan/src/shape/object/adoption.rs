@@ -18,6 +18,8 @@ use crate::model::{
     loose_key, policy, shortened,
 };
 use crate::ownership::claim::is_known_by_id;
+use crate::ownership::keeping::{self, Lease};
+use crate::ownership::patches::take;
 use crate::ownership::{adopt, conflict, ensure_no_conflict, read_only};
 use crate::shape::singleton;
 use crate::shape::switches::is_switches;
@@ -187,7 +189,7 @@ fn adopt_named(
         Observed::Seen(live, _) => {
             let loose = loose_key(member, live, &context.parents);
             if loose == desired.loose_key || is_known_by_id(member, context, live) {
-                return adopt_safely(member, live, external);
+                return take_safely(member, live, external, true);
             }
             Err(Hold::new(
                 Reason::AdoptionMismatch,
@@ -235,12 +237,21 @@ fn is_described(ApplyTask { member, context, desired, .. }: &ApplyTask<'_>, obje
     member.object.spec[IGNORES_CONTENT] == true || full_key(member, object, &context.parents) == desired.key
 }
 
-fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Result<Option<Step>, Hold> {
+fn adopt_by_key<'t>(
+    task: &ApplyTask<'t>,
+    free: &[&'t Value],
+    adoption: Adoption,
+) -> Result<Option<Step>, Hold> {
     let ApplyTask { member, desired, .. } = *task;
     let all: Vec<_> = free.iter().filter_map(|object| Some((member.kind.id_of(object)?, *object))).collect();
     let mut exact = all.clone();
     exact.retain(|(_, object)| is_described(task, object));
     let ids = |objects: &[(&str, &Value)]| Vec::from_iter(objects.iter().map(|it| it.0)).join(", ");
+    match keeping::kept_for(task, &exact)? {
+        Lease::Unread => return Ok(Some(Step::ReadingLease)),
+        Lease::Read(Some((kept, object))) => return take_safely(member, object, &kept.id, kept.adopted),
+        Lease::Read(None) => {}
+    }
     if adoption == Adoption::Never {
         return match (exact.first(), &member.progress.create.exists) {
             (Some((external, object)), _) => Err(already_exists(member, external, described(member, object))),
@@ -267,7 +278,7 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
     let candidates = if exact.is_empty() { all } else { exact };
     match candidates.as_slice() {
         [] => Ok(None),
-        [(external, object)] => adopt_safely(member, object, external),
+        [(external, object)] => take_safely(member, object, external, true),
         several => Err(Hold::new(
             Reason::AdoptionAmbiguous,
             format!(
@@ -279,13 +290,18 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
     }
 }
 
-fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Option<Step>, Hold> {
+fn take_safely(
+    member: &Member,
+    object: &Value,
+    external: &str,
+    is_adopted: bool,
+) -> Result<Option<Step>, Hold> {
     let Some(object) = &sub_resource::with_hosts(member, object)? else { return Ok(Some(Step::Reading)) };
     hosts::ensure_may_take(member, object)?;
     host_claims::ensure_free(member, object)?;
     match (member.kind.hooks.checks.unsafe_to_adopt)(&member.object.spec, object) {
         Some(why) => Err(Hold::new(Reason::AlreadyExists, why)),
-        None => Ok(Some(adopt(member, external))),
+        None => Ok(Some(take(member, external, is_adopted))),
     }
 }
 

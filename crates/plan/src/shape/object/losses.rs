@@ -15,7 +15,7 @@ use super::lost::{Losses, Lost, is_refusal};
 use super::{left_behind, opening, protected_data};
 use crate::model::request::request;
 use crate::model::{
-    Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, NamedBy, Observed, ReadFault,
+    Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, Obstacle, ReadFault,
     ReadResponse, Snapshot, Step, Write, is_guarded, is_id_of, listed, next_poll_delay, policy,
     reading_context, shortened, unexpected_response,
 };
@@ -148,6 +148,7 @@ impl Search<'_> {
         let (holder, id) = settings.map_or((kind, kind.id_of(object).unwrap_or_default()), |it| (it, parent));
         if let Some(other) = registration::holder_of_affected(self.member, holder, id) {
             let name = shortened(&kind.title(object), limits::LOST_NAME_BYTES_MAX);
+            self.losses.is_held_by_peer |= registration::is_live_peer(self.member, other);
             self.losses.held.get_or_insert_with(|| {
                 format!("{} {name}, which {other} holds; {}", kind.name, other.how_to_forget())
             });
@@ -344,7 +345,9 @@ pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
 #[must_use]
 pub fn of_write(snapshot: &Snapshot, member: &Member, write: &Write) -> Losses {
     match write {
-        Write::Delete(_) => losses(snapshot, member),
+        Write::Delete(_) => {
+            Losses { is_empty: protected_data::is_empty(snapshot, member), ..losses(snapshot, member) }
+        }
         Write::Update(_, body) => {
             let objects = (member.kind.upload_hooks().destroys)(body).into_iter().map(Lost::part).collect();
             let Losses { skipped, unseen_hosts, .. } =
@@ -363,7 +366,8 @@ pub(crate) fn guarded_for_others<'m>(snapshot: &Snapshot, member: &'m Member) ->
         !(losses.users.is_empty() && losses.referrers.is_empty() && losses.opened.is_none())
     };
     member.recorded_id().filter(|external| {
-        (!member.wanted_by.is_empty()
+        (!member.wanted_by_unready.is_empty()
+            || member.is_wanted_balancer()
             || member.host_successor.is_some()
             || policy::protected(member).is_some()
             || !snapshot.deletions.responses.is_empty() && is_used())
@@ -401,19 +405,17 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
         let policy = names::DELETION_POLICY;
         let or_force =
             if can_be_forced { &format!(", or with {policy}: delete to delete it anyway") } else { "" };
-        // A route that still names the application would stay down after either policy.
-        let is_named = matches!(member.named_by, NamedBy::Route(_));
-        let undo = if is_named { protected_data::how_to_undo(member) } else { String::new() };
         let message = format!(
-            "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}{undo}",
+            "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}",
             hold.message, member.kind.name
         );
-        Hold { message, ..hold }
+        Hold { message, obstacle: Obstacle::temporary_if(losses.is_held_by_peer), ..hold }
     };
-    let Some(mut hold) = objection.map(with_advice).or_else(|| protected_data::hold(member)) else {
-        return Ok(None);
+    let mut hold = match objection.map(with_advice).map_or_else(|| protected_data::ensure_empty(task), Err) {
+        Ok(step) => return Ok(step),
+        Err(hold) => hold,
     };
-    if hold.reason == Reason::InUse {
+    if hold.reason == Reason::InUse && hold.retry_after.is_none() {
         let reads = u32::try_from(snapshot.deletions.responses.len()).unwrap_or(u32::MAX);
         hold.retry_after =
             Some(next_poll_delay(&member.object, now).max(limits::GUARD_PAUSE_PER_READ * reads));

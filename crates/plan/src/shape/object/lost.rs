@@ -37,6 +37,10 @@ pub struct Losses {
     pub(super) opened: Option<String>,
     /// An affected object that another cluster holds, with that cluster.
     pub(super) held: Option<String>,
+    /// Whether a live peer holds such an object.
+    pub(super) is_held_by_peer: bool,
+    /// Whether a read has shown that the object itself has nothing to lose.
+    pub is_empty: bool,
     /// The failed reads, each with the name of the kind that is therefore unknown.
     pub unread: Vec<(&'static str, ReadFault)>,
     /// Likewise, the reads that the token may not make, and that few tokens may. They never stop a deletion.

@@ -5,6 +5,7 @@ pub(crate) mod address_move;
 mod adoption;
 mod apply;
 pub(crate) mod balancing;
+pub(super) mod contents;
 mod create;
 mod delete;
 mod displace;
@@ -12,6 +13,7 @@ pub(super) mod entries;
 pub(crate) mod failover;
 pub(super) mod fold;
 mod identical;
+pub(crate) mod kept_sweep;
 mod left_behind;
 pub(super) mod listing;
 pub(super) mod losses;
@@ -43,6 +45,8 @@ pub(crate) fn pending_checks(snapshot: &Snapshot, member: &Member) -> Vec<(Reque
     let mut reads = balancing::pending(snapshot, member);
     reads.extend(replace::pending(snapshot, member));
     reads.extend(failover::pending(snapshot, member));
+    reads.extend(protected_data::pending(snapshot, member));
+    reads.extend(kept_sweep::pending(snapshot, member));
     reads
 }
 

@@ -11,7 +11,7 @@ use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
 use super::need::Need;
 use super::rename::is_renaming;
-use super::{balancing, delete, displace, entries, failover, identical, losses, parent_read, sub_resource};
+use super::{delete, displace, entries, identical, losses, parent_read, sub_resource};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
@@ -118,8 +118,7 @@ pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
     single_request(snapshot, member, &context).is_some()
         || parent_read::of(snapshot, member).is_some()
         || !losses::losses(snapshot, member).pending.is_empty()
-        || !balancing::pending(snapshot, member).is_empty()
-        || !failover::pending(snapshot, member).is_empty()
+        || !super::pending_checks(snapshot, member).is_empty()
 }
 
 /// The page size of a lookup, such as for the records with one name and type. Every list endpoint allows 50.

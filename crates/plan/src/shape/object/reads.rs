@@ -65,7 +65,7 @@ impl<'s> Reads<'s> {
     }
 
     /// Returns the objects of a list, or none while a response is missing. Fails if the list hides them from the token.
-    fn objects(&mut self, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
+    pub(super) fn objects(&mut self, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
         let Some(response) = self.response(list.kind, list.request()) else { return Ok(Vec::new()) };
         let objects = list.objects(response)?;
         if objects.is_empty()

@@ -95,7 +95,7 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
                 );
             }
         }
-        Step::Kubernetes(..) | Step::Registry(_) | Step::Ended | Step::Reading => {}
+        Step::Kubernetes(..) | Step::Registry(_) | Step::Ended | Step::Reading | Step::ReadingLease => {}
     }
 }
 
@@ -141,7 +141,7 @@ fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> St
         {
             State::Rejected
         }
-        Step::Held(_) | Step::Ended | Step::Reading => State::Fixed,
+        Step::Held(_) | Step::Ended | Step::Reading | Step::ReadingLease => State::Fixed,
     }
 }
 

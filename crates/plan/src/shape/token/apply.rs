@@ -5,7 +5,7 @@ use std::time::Duration;
 use cf_api::request::Method;
 use jiff::Timestamp;
 use kinds::json::text;
-use kinds::reason::Retry;
+use kinds::retry::Retry;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
 

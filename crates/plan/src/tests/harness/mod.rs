@@ -314,7 +314,10 @@ impl World {
             },
             quota_room: None,
             publishers: Vec::new(),
-            deletions: Default::default(),
+            deletions: crate::model::snapshot::DeletionState {
+                kept_objects: Lookup::Missing,
+                ..Default::default()
+            },
             unanswered: BTreeMap::new(),
             refused: Default::default(),
             memory: self.memory.clone(),

@@ -1,5 +1,6 @@
 //! Tests `kflare check` against the in-memory Kubernetes and Cloudflare APIs.
 
+mod kept;
 mod lists;
 mod permissions;
 mod unneeded;
@@ -158,7 +159,10 @@ fn a_cloudflared_that_is_behind_or_alone_gets_a_warning() {
         serve_both(world, "").await;
         connect(world);
         let text = now_fails_with(world, &[]).await;
-        assert!(text.contains("with one replica") && !text.contains("has not applied"), "{text}");
+        assert!(!text.contains("with one replica") && !text.contains("has not applied"), "{text}");
+        let (name, alone) = ("controlled-cloudflared-connector", json!({ "spec": { "replicas": 1 } }));
+        world.kubernetes.patch("Deployment", Some(SECRET_NAMESPACE), name, alone).unwrap();
+        assert!(now_fails_with(world, &[]).await.contains("with one replica"));
         for tunnel in world.cloudflare.tunnels() {
             world.cloudflare.set_applied_version(tunnel["id"].as_str().unwrap(), None, Some(0)).unwrap();
         }
@@ -481,17 +485,5 @@ fn a_warning_that_still_applies_outlives_its_event() {
             tokio::time::sleep(Duration::from_mins(1)).await;
             now_fails_with(world, &[]).await;
         }
-    });
-}
-
-#[test]
-fn data_protection_is_recommended_only_for_what_a_deletion_would_destroy() {
-    in_world(Options::default(), async |world| {
-        assert!(!fails_with(world, &[]).await.contains("--protect-data"));
-        apply(world, include_str!("../../../../../../deploy/samples/queue.yaml"));
-        assert!(fails_with(world, &[]).await.contains("destroys no data or keys (Queue)"));
-        let retain = json!({"metadata": {"annotations": {names::DELETION_POLICY: "retain"}}});
-        world.kubernetes.patch("Queue", None, "jobs", retain).unwrap();
-        assert!(!fails_with(world, &[]).await.contains("--protect-data"));
     });
 }

@@ -1,6 +1,6 @@
 //! Runs the promise `permissions`: each kind lives with a token that has exactly what kflare prints for it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use harness::budget;

@@ -71,10 +71,7 @@ fn a_plan_that_makes_a_route_public_waits_for_the_login_as_the_operator_does() {
 
 #[test]
 fn a_plan_agrees_that_a_login_is_deleted_with_its_route() {
-    let mut options = options();
-    let settings = &mut options.operator.settings;
-    (settings.protects_data, settings.skips_managed_ids) = (true, true);
-    in_world(options, async |world| {
+    in_world(options(), async |world| {
         serve_both(world, "").await;
         let manifests = protected("web", "edge") + &APPLICATION.replace('*', "web");
         apply(world, &manifests);

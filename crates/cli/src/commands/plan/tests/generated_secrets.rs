@@ -33,7 +33,10 @@ fn a_generated_secret_that_may_not_be_read_is_a_note_for_every_kind() {
 
             let deleted = plan_as_job(world, Ask::delete(&manifest)).await;
             let shown = json::render(&deleted);
-            assert_eq!((deleted.is_blocked(), deleted.counts().delete), (false, Some(1)), "{shown}");
+            // The key of a widget is always protected.
+            let waits = kind.name == "TurnstileWidget";
+            let expected = (waits, Some(usize::from(!waits)));
+            assert_eq!((deleted.is_blocked(), deleted.counts().delete), expected, "{shown}");
 
             if kind.once().is_some() || kind.traits().is_credential {
                 let edited = format!("{manifest}  rotation: {{request: 1}}\n");

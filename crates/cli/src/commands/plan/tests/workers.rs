@@ -247,17 +247,14 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
             text = text.replace(&object.id, "ID");
         }
         expect![[r#"
-            - D1Database default/orders  a.yaml:2
-                  will delete orders from Cloudflare
-                  Deleting it destroys its data: every table and row in the database.
+            ! D1Database default/orders  a.yaml:2
+                  InUse: the deletion waits unless the database is empty, which a plan does not query (--protect-data); annotate the D1Database with kflare.dev/deletion-policy: retain to keep everything in Cloudflare, or with kflare.dev/deletion-policy: delete to delete it anyway; if the deletion was a mistake, choose retain, and then apply the manifest again
             - IPList default/office  a.yaml:49
                   will delete office from Cloudflare
             - KVNamespace default/sessions  a.yaml:14
                   will delete sessions from Cloudflare
-                  Deleting it destroys its data: every key and value in the namespace.
             - Queue default/jobs  a.yaml:25
                   will delete jobs from Cloudflare
-                  Deleting it destroys its data: every message that has not been consumed.
             - R2Bucket default/media  a.yaml:37
                   will delete media from Cloudflare
                   Deleting it destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one.
@@ -278,12 +275,28 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
             Visitors
             ? this view cannot judge WAF and redirect rules: IPList default/office
 
-            Plan: 0 to create, 0 to change, 9 to delete.
+            Plan: 0 to create, 0 to change, 8 to delete, 1 blocked.
         "#]].assert_eq(&text);
-        let deleted = &action(&findings, "orders")[0];
-        let warning = "Deleting it destroys its data: every table and row in the database.";
-        assert_eq!((&deleted["name"], &deleted["warning"]), (&json!("orders"), &json!(warning)));
+        let deleted = &action(&findings, "media")[0];
+        assert!(deleted["name"] == "media" && deleted["warning"].is_string(), "{deleted}");
     });
+}
+
+#[test]
+fn a_store_counts_as_data_loss_unless_a_read_shows_it_empty() {
+    // A confirmed deletion reads nothing.
+    for is_confirmed in [false, true] {
+        in_world(Options::default(), async |world| {
+            deploy(world, sample("kv_namespace")).await;
+            let explicit = json!({"metadata": {"annotations": {"kflare.dev/deletion-policy": "delete"}}});
+            if is_confirmed {
+                world.kubernetes.patch("KVNamespace", Some("default"), "sessions", explicit).unwrap();
+            }
+            let mut findings = ask(world, Ask::delete(sample("kv_namespace"))).await.unwrap();
+            findings.refuse_data_loss();
+            assert_eq!((findings.counts().delete, findings.is_refused), (Some(1), is_confirmed));
+        });
+    }
 }
 
 #[test]
@@ -316,7 +329,7 @@ fn a_domain_that_the_plan_deletes_holds_up_neither_its_worker_nor_its_zone() {
         assert!(text.contains("10 to create"), "{text}");
         deploy(world, &manifests).await;
         let text = changes(world, Ask::delete(&manifests)).await;
-        assert!(text.contains("10 to delete") && !text.contains("Lost with it"), "{text}");
+        assert!(text.contains("9 to delete, 1 blocked") && !text.contains("Lost with it"), "{text}");
     });
 }
 

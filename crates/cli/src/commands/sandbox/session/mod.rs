@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use harness::edge::{BesideApi, Edge};
-use harness::world::values::INIT_VALUES;
 use harness::world::{
-    ClusterSpec, Connectors, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
+    ClusterSpec, Connectors, DefaultTunnelFlags, Flags, GatewayApi, Options, SECRET_NAMESPACE, World,
+    gateway, values,
 };
 use kinds::names::ingress::COMMENT_TEMPLATE;
 use operator::config::RegistryConfig;
@@ -61,13 +61,9 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     let lease = kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE);
     let registry = arguments.registry.config(lease.clone());
     options.operator.registry = registry.filter(|it| !it.owner.is_empty());
-    let settings = &mut options.operator.settings;
-    settings.shares_zones = arguments.share_zones;
     if is_demo {
-        settings.shares_zones |= INIT_VALUES.share_zones;
-        settings.skips_managed_ids = !INIT_VALUES.protect_managed_ids;
         let registry = options.operator.registry.get_or_insert_with(|| demo_registry(lease));
-        manifests.extend(setup::demo_operator(registry, settings)?);
+        manifests.extend(setup::demo_operator(registry)?);
         // With the registry, the samples need more calls than kflare's own limit allows in one burst.
         options.operator.rate_limit = Some(0);
     }
@@ -108,9 +104,13 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
 }
 
 /// Returns the settings of `kflare run` without flags: there is no default tunnel, so each IngressClass names a Tunnel.
-fn options(seed: u64) -> Options {
+pub(crate) fn options(seed: u64) -> Options {
+    let mut operator = Flags::default();
+    values::set_default_timings(&mut operator);
     Options {
         seed,
+        operator,
+        drift_interval: Some(values::DRIFT_CHECK_INTERVAL),
         empty: true,
         owners: true,
         watch_timeouts: true,

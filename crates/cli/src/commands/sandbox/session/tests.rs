@@ -107,7 +107,10 @@ fn the_token_of_the_samples_is_not_to_blame_for_an_account_that_does_not_exist()
 #[test]
 fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
     simulate(async {
-        let mut world = World::new(options(1)).unwrap();
+        let mut options = options(1);
+        // As in the demo.
+        options.operator.rate_limit = Some(0);
+        let mut world = World::new(options).unwrap();
         let manifests = setup::samples(true).unwrap();
         registration::register(&world.cloudflare, &manifests, Plan::Free);
         apply(&world, &manifests, &Progress::default()).unwrap();

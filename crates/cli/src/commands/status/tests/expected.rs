@@ -35,7 +35,7 @@ pub(super) const fn fails<'e>(series: &'e [&'e str], line: &'e str) -> Expected<
 #[track_caller]
 pub(super) fn assert_verdict(steps: &str, expected: Expected<'_>) -> String {
     let mut output = String::new();
-    with_options("gateway=on host-check=5m protect-data=on share-zones=on", steps, async |runner| {
+    with_options("gateway=on host-check=5m", steps, async |runner| {
         perform(runner, "advance 6m").await;
         let world = &runner.world;
         let all = report(&read(world, world.ways().0).await, None).unwrap();

@@ -16,7 +16,6 @@ const COMMON: Model = Model { renames: true, explains: explains_reference, undel
 pub(super) const PROVIDER: Model = Model {
     kind: "AccessIdentityProvider",
     product: "access-identity-provider",
-    holds_data: true,
     path: "/access/identity_providers",
     keys: &["github", "enterprise"],
     created_with: " type=github config.client_id=one",
@@ -47,8 +46,13 @@ pub(super) const TOKEN: Model = Model {
         Field { spec: "enabled", live: "/enabled", values: "[null, true, true, false]" },
     ],
     true_by_default: &["enabled"],
-    holds_data: true,
-    drift: &["enabled=false", "duration=2000h", "name=renamed", "client_secret_version=9"],
+    drift: &[
+        "enabled=false",
+        "duration=2000h",
+        "name=renamed",
+        "client_secret_version=9",
+        "last_seen_at=2026-01-01T00:00:00Z",
+    ],
     draw: |draw| json!({ "rotation": { "request": draw.random.below(3) } }),
     matches: token_matches,
     explains: |subject, reason| match reason {
@@ -88,7 +92,6 @@ pub(super) const POLICY: Model = Model {
 pub(super) const APPLICATION: Model = Model {
     kind: "AccessApplication",
     product: "access-application",
-    holds_data: true,
     path: "/access/apps",
     key_field: "domain",
     keys: &["login.{domain}", "login.{domain}/admin", "*.wiki.{domain}"],

@@ -12,7 +12,6 @@ pub(super) const ADDRESS: Model = Model {
     path: "/routing/addresses",
     key_field: "email",
     keys: &["owner@example.net", "ada@example.net"],
-    holds_data: true,
     drift: &["verified=true"],
     explains: |subject, reason| {
         let (namespace, name) = key(subject.object);
@@ -30,7 +29,6 @@ pub(super) const RULE: Model = Model {
     key_field: "address",
     keys: &["info@{domain}", "sales@{domain}", "info@shop.{domain}"],
     renames: true,
-    holds_data: true,
     is_in_zone: true,
     fields: &[
         Field { spec: "enabled", live: "/enabled", values: "[true, true, false]" },

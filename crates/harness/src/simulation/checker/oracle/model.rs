@@ -31,8 +31,6 @@ pub(in crate::simulation) struct Model {
     pub(in crate::simulation) is_named: bool,
     /// Whether its parent is a Zone instead of a CloudflareAccount.
     pub(in crate::simulation) is_in_zone: bool,
-    /// Whether a new object would lack the data of the old one.
-    pub(in crate::simulation) holds_data: bool,
     /// The reason when another resource manages the object.
     pub(super) conflict: &'static str,
     pub(super) fields: &'static [Field],
@@ -128,7 +126,6 @@ impl Model {
         renames: false,
         is_named: false,
         is_in_zone: false,
-        holds_data: false,
         conflict: "NameConflict",
         fields: &[],
         true_by_default: &[],

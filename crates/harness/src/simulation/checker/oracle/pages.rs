@@ -13,7 +13,6 @@ pub(super) const PROJECT: Model = Model {
     path: "/pages/projects",
     keys: &["site", "manual"],
     is_named: true,
-    holds_data: true,
     fields: &[Field {
         spec: "productionBranch",
         live: "/production_branch",
@@ -52,7 +51,6 @@ pub(super) const DOMAIN: Model = Model {
     keys: &["site.example", "www.site.example"],
     is_named: true,
     // A new domain would lack the certificate.
-    holds_data: true,
     conflict: "HostnameConflict",
     drift: &["status=active", "status=deactivated"],
     draw: |draw| {

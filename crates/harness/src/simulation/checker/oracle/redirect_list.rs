@@ -16,7 +16,6 @@ const SOURCES: [[&str; 2]; 3] = [
 pub(super) const REDIRECT_LIST: Model = Model {
     kind: "BulkRedirectList",
     keys: &["moved", "office"],
-    holds_data: true,
     created_with: " kind=redirect",
     drift: &[
         "items=[]",

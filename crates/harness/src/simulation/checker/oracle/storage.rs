@@ -4,7 +4,7 @@ use super::model::{Field, Model};
 use super::worker::{has_bound_worker, is_bound};
 use super::{Subject, r2};
 
-const STORAGE: Model = Model { holds_data: true, explains: waits_for_worker, ..Model::PLAIN };
+const STORAGE: Model = Model { explains: waits_for_worker, ..Model::PLAIN };
 
 pub(super) const KV_NAMESPACE: Model = Model {
     kind: "KVNamespace",
@@ -14,7 +14,7 @@ pub(super) const KV_NAMESPACE: Model = Model {
     keys: &["cache", "Cache", "sessions"],
     renames: true,
     conflict: "TitleConflict",
-    drift: &["title=renamed", "title=sessions"],
+    drift: &["title=renamed", "title=sessions", "keys=3"],
     ..STORAGE
 };
 
@@ -56,7 +56,7 @@ pub(super) const D1_DATABASE: Model = Model {
         live: "/read_replication/mode",
         values: r#"[null, "auto", "disabled"]"#,
     }],
-    drift: &["read_replication.mode=auto", "read_replication.mode=disabled"],
+    drift: &["read_replication.mode=auto", "read_replication.mode=disabled", "tables=2"],
     ..STORAGE
 };
 
@@ -73,7 +73,7 @@ pub(super) const QUEUE: Model = Model {
             values: "[null, 600]",
         },
     ],
-    drift: &["settings.delivery_delay=9", "queue_name=renamed"],
+    drift: &["settings.delivery_delay=9", "queue_name=renamed", "backlog=5"],
     undeletable: |subject, live| has_bound_worker(subject, "queue_name", live).then_some("InUse"),
     ..STORAGE
 };
