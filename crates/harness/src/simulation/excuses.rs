@@ -48,6 +48,7 @@ excuses! {
     UnreadyParent: "a rebuilt resource lacked its object, because a resource that it refers to was not Ready",
     // The outcome is the safe one.
     HeldElsewhere: "a deletion waited for what another cluster has, or for a stopped cluster that may be lost",
+    Kept: "an object stayed because its Namespace was deleted, and the Lease remembers it",
     FreedTunnel: "a stopped operator had not taken the tunnel that another cluster had just given up",
     WaitingDeletion: "a resource whose deletion waited updated an object that a peer holds too",
     CannotServe: "an object on its deleter's tunnel was deleted beside a peer that was silent, or whose tunnel was down",

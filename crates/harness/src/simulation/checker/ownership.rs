@@ -237,6 +237,18 @@ fn may_stay(facts: &History, world: &World, object: &Value) -> bool {
         // An edited object that no resource names yet no longer looks like the result of a create.
         || Excuse::DashboardEdit.covers(claims.is_empty() && edits_by_others(facts, id).next().is_some())
         || made.is_some_and(|made| facts.was_unrecognisable(made, &of_this))
+        || is_kept(world, id)
+}
+
+/// Whether kflare has kept an object to let its Namespace go, and can give it back.
+pub(super) fn is_kept(world: &World, id: &str) -> bool {
+    let leases = world.kubernetes.list("Lease");
+    let annotations =
+        leases.iter().filter_map(|lease| lease["metadata"]["annotations"].as_object()).flatten();
+    let mut entries = annotations
+        .filter(|(key, _)| key.starts_with(names::KEPT_OBJECT_PREFIX))
+        .filter_map(|(_, entry)| serde_json::from_str::<Value>(entry.as_str()?).ok());
+    Excuse::Kept.covers(entries.any(|entry| entry["id"] == id && entry["cause"] == "namespace-deleted"))
 }
 
 /// True when the resource went, or could only go, without its object.

@@ -9,7 +9,7 @@ use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKi
 use serde_json::Value;
 
 use super::oracle::{Model, SettingsModel};
-use super::ownership::{may_touch, was_released};
+use super::ownership::{is_kept, may_touch, was_released};
 use super::{rules, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, before, named_ids};
@@ -251,6 +251,7 @@ fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -
             .covers((owners.is_empty() || owners.iter().any(never_saw)) && facts.changes.iter().any(is_edit))
         || Excuse::Unreachable.covers(owners.iter().any(|owner| lost_its_host(facts, owner, live)))
         || facts.was_unrecognisable(made, &wanting)
+        || is_kept(world, &live.id)
 }
 
 /// Whether a resource had to leave its object, because only other namespaces' Zones held one of its hosts when it went.

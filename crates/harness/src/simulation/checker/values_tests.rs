@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::exemption_tests::{failing, in_account};
 use super::tests::after;
-use super::{protected_data, ready, reasons};
+use super::{products, protected_data, ready, reasons};
+use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
 
 fn world(options: &str) -> String {
@@ -90,4 +91,26 @@ fn a_shared_zone_is_closed_only_to_tenants() {
         assert_eq!(unexplained.contains("ZoneReferenceNotAllowed"), is_shared, "{options}: {unexplained}");
         assert_eq!(lies.contains("its host is in the Zone"), !is_shared, "{options}: {lies}");
     }
+}
+
+#[test]
+fn an_object_may_outlive_its_namespace_only_while_the_lease_remembers_it() {
+    let spec = json!({ "accountRef": { "name": "main" }, "title": "cache" });
+    let script = world("")
+        + &apply("v1", "Namespace", &json!({ "name": "apps" }), &json!({}))
+        + &apply(
+            kinds::names::API_VERSION,
+            "KVNamespace",
+            &json!({ "name": "cache", "namespace": "apps" }),
+            &spec,
+        )
+        + "advance 1m\ncf set kv cache keys=1\ndelete namespace/apps\nadvance 4m\ncrash\n";
+    after(&script, |runner| {
+        let world = &runner.world;
+        let is_orphan = || products::orphans(world, &History::of(world)).concat().contains("kv cache");
+        assert!(!is_orphan());
+        world.kubernetes.delete("Lease", Some(crate::world::SECRET_NAMESPACE), kinds::names::LEASE).unwrap();
+        assert!(is_orphan());
+    });
+    assert_refused(&[Excuse::Kept]);
 }
