@@ -249,7 +249,16 @@ pub(super) fn home<'f>(present: &[Route<'f>], owner: Name<'f>, host: &str) -> &'
 fn login(world: &World, object: &Value, host: &str) -> Option<String> {
     let namespace = Some(text(object, "/metadata/namespace"));
     let resource = world.kubernetes.get("AccessApplication", namespace, annotation(object, ACCESS))?;
-    let id = text(&resource, "/status/cloudflareMetadata/applicationID");
+    // A renamed application has no object until its predecessor, which has the same spec, is deleted.
+    let is_twin = |other: &&Value| {
+        (&other["kind"], &other["metadata"]["namespace"], &other["spec"])
+            == (&resource["kind"], &resource["metadata"]["namespace"], &resource["spec"])
+    };
+    let all = world.resources();
+    let ids = [&resource].into_iter().chain(all.iter().map(|(_, other)| other).filter(is_twin));
+    let id = ids
+        .map(|holder| text(holder, "/status/cloudflareMetadata/applicationID"))
+        .find(|id| !id.is_empty())?;
     let live = world.cloudflare.objects_of("access-application").into_iter().find(|one| one.id == id)?.json;
     // A wildcard of Access covers one label.
     let wildcard = format!("*.{}", host.split_once('.')?.1);

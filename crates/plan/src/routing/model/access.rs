@@ -44,6 +44,8 @@ pub(crate) struct Application {
     pub(crate) is_pending: bool,
     /// Its `spec.domain`, as long as its status has no object.
     wanted_domain: Option<String>,
+    /// A hash of its spec.
+    spec: String,
     /// Whether a predecessor has given it its object, which the status does not show yet.
     pub(crate) has_inherited: bool,
     /// The host patterns that it is expected to protect, but does not yet.
@@ -110,6 +112,7 @@ impl Application {
                 .then(|| object.spec_str("/domain"))
                 .flatten()
                 .map(str::to_ascii_lowercase),
+            spec: kinds::hash::short_hash([object.spec.to_string().as_bytes()]),
             has_inherited: is_unrecorded && has_label && object.condition().is_some(),
             account: account.map(str::to_owned),
             check,
@@ -130,6 +133,11 @@ impl Application {
     pub(crate) fn succeeds(&self, other: &Self) -> bool {
         let has_domain = self.wanted_domain.as_ref().is_some_and(|domain| other.domains.contains(domain));
         has_domain && other.check.is_ok() && (self.account.is_none() || other.account == self.account)
+    }
+
+    /// Whether it differs from its predecessor `other` only in its name, so that both admit the same people.
+    pub(crate) fn is_copy_of(&self, other: &Self) -> bool {
+        self.spec == other.spec && self.succeeds(other)
     }
 
     /// The host pattern and the path, without a final wildcard, of each address.

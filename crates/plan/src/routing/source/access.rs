@@ -76,8 +76,18 @@ pub(super) fn of_classes(
     )))
 }
 
+/// Returns the application of this name. A renamed one has no object until its predecessor is deleted, so that stands in for it.
 fn application<'i>(key: &Key, inputs: &Inputs<'i>) -> Option<&'i Application> {
-    inputs.topology.applications.as_ref()?.get(key)
+    let named = inputs.topology.applications.as_ref()?.get(key)?;
+    if named.check.is_ok() {
+        return Some(named);
+    }
+    neighbours(key, inputs).find(|other| named.is_copy_of(other)).or(Some(named))
+}
+
+fn neighbours<'i>(key: &Key, inputs: &Inputs<'i>) -> impl Iterator<Item = &'i Application> {
+    let all = inputs.topology.applications.iter().flat_map(|all| all.range(Key::new(&key.namespace, "")..));
+    all.take_while(|(other, _)| other.namespace == key.namespace).map(|(_, application)| application)
 }
 
 /// Returns the check for a host and path, or the reason why they are closed.
@@ -112,27 +122,23 @@ pub(crate) fn is_pending(requirement: &Requirement, inputs: &Inputs<'_>) -> bool
     requirement.iter().filter_map(|key| application(key, inputs)).any(|one| one.is_pending)
 }
 
-/// Returns the application that has the object which the required one asks for under a new name.
-pub(crate) fn predecessor(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Key> {
-    let key = requirement.as_ref().ok()?;
-    let renamed = application(key, inputs)?;
-    let all = inputs.topology.applications.as_ref()?.range(Key::new(&key.namespace, "")..);
-    let mut neighbours = all.take_while(|(other, _)| other.namespace == key.namespace);
-    neighbours.find(|(_, other)| renamed.succeeds(other)).map(|(other, _)| other.clone())
+/// Whether the required application has just been given its object, and has yet to report it.
+pub(crate) fn has_inherited(requirement: &Requirement, inputs: &Inputs<'_>) -> bool {
+    requirement.iter().filter_map(|key| application(key, inputs)).any(|required| required.has_inherited)
 }
 
-/// Returns the warning for a route whose application is the new name of another, and is not Ready yet. The old login is
-/// still in force, so the route keeps the rules that are protected.
-pub(crate) fn rename_warning(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Notice> {
+/// Returns the warning for a route whose application is not Ready yet, because it takes over the object of another. The old
+/// login is still in force, so the route keeps the rules that are protected.
+fn rename_warning(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Notice> {
     let key = requirement.as_ref().ok()?;
     let renamed =
         application(key, inputs).filter(|required| required.check.is_err() && !required.is_pending)?;
-    if !renamed.has_inherited && predecessor(requirement, inputs).is_none() {
+    let mut text = format!("changes wait until {APPLICATION_KIND} {key} is Ready");
+    if neighbours(key, inputs).any(|other| renamed.succeeds(other)) {
+        text += "; to complete a rename, delete the application that it replaces";
+    } else if !renamed.has_inherited {
         return None;
     }
-    let text = format!(
-        "changes wait until {APPLICATION_KIND} {key} is Ready; to complete a rename, delete the {APPLICATION_KIND} that it replaces"
-    );
     Some(Notice::of_source(Severity::Advisory, Reason::AccessNotReady, Scope::All, text))
 }
 

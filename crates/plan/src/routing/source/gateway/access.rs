@@ -19,9 +19,7 @@ use crate::model::path::{Path, PathKind, covers};
 use crate::routing::model::access::{Access, Requirement, warning};
 use crate::routing::model::exposure::{Exposed, Exposure, RouteIdentity};
 use crate::routing::source::Topology;
-use crate::routing::source::access::{
-    declared, is_pending, of_classes, predecessor, rename_warning, resolve,
-};
+use crate::routing::source::access::{declared, has_inherited, is_pending, of_classes, resolve};
 use crate::routing::source::interface::Inputs;
 
 /// A route's own application wins over its Gateway's, and a class only requires that there is one.
@@ -101,18 +99,12 @@ pub(super) fn protect_published(
     }
     for (mut whole, (host, listener)) in std::mem::take(&mut exposed.exposures).into_iter().zip(listeners) {
         let named = all.get(&whole.host).map_or(&[][..], Vec::as_slice);
-        // The hosts of a Gateway cannot wait one by one, so a renamed application's old name stands in for it.
-        let check_of = |required: &Requirement| {
-            let in_force = predecessor(required, inputs).map_or_else(|| required.clone(), Ok);
-            resolve(&in_force, Some(host), &whole.path, inputs)
-        };
-        let is_usable = |required: &Requirement| check_of(required).is_ok();
+        let is_usable = |one: &Requirement| resolve(one, Some(host), &whole.path, inputs).is_ok();
         let chosen = choose(named, &exposed.claimant(host).key.namespace, is_usable).or(default.clone());
         let (mut warnings, is_open) = (Vec::new(), chosen.as_ref().is_none_or(is_usable));
         if let Some(requirement) = &chosen {
-            let check = check_of(requirement);
-            if check.is_err() && rename_warning(requirement, inputs).is_some() {
-                // The old name is gone, and the new one is about to report the object.
+            let check = resolve(requirement, Some(host), &whole.path, inputs);
+            if check.is_err() && has_inherited(requirement, inputs) {
                 access.is_awaited = true;
             } else if let (Err(why), false) = (&check, is_pending(requirement, inputs)) {
                 warnings.extend(
