@@ -111,7 +111,7 @@ pub struct Table {
     /// Whether another tool can make an object `incompatible`. A deletion then reads it, and leaves it to that tool.
     #[serde(default)]
     pub may_be_taken_over: bool,
-    /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
+    /// Whether something is lost for good while the object is missing, so that a resource which is refused cannot succeed it.
     #[serde(default)]
     pub allows_no_gap: bool,
     /// Whether Cloudflare answers the deletion of a missing object with a server error, so that it is read first.

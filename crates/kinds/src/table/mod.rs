@@ -191,7 +191,7 @@ pub struct Kind {
     pub second_read: Option<&'static str>,
     /// Whether another tool can make an object `incompatible`. A deletion then reads it, and leaves it to that tool.
     pub may_be_taken_over: bool,
-    /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
+    /// Whether something is lost for good while the object is missing, so that a resource which is refused cannot succeed it.
     pub allows_no_gap: bool,
     /// Whether Cloudflare answers the deletion of a missing object with a server error, so that it is read first.
     pub fails_if_absent: bool,

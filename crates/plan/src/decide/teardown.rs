@@ -3,10 +3,11 @@
 //! Nothing can be created in such a Namespace, so a wait there would keep a revert from restoring its hosts. The object stays
 //! in Cloudflare, and the resource goes.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kinds::table::{Call, Lifecycle};
+use kinds::table::Lifecycle;
 use kinds::{Reason, Resource};
 
 use super::deletion;
@@ -14,6 +15,12 @@ use crate::limits::{TEARDOWN_RECHECK, TEARDOWN_WAIT};
 use crate::model::kept_objects::Cause;
 use crate::model::{DeleteTask, Hold, Member, Obstacle, Snapshot, Step, policy};
 use crate::protective::NAMESPACE_DELETED;
+
+/// Whether a Namespace, given by its labels, is being deleted.
+#[must_use]
+pub fn is_torn_down(namespace: &BTreeMap<String, String>) -> bool {
+    namespace.contains_key(NAMESPACE_DELETED)
+}
 
 /// Returns the time at which the member stops waiting for a person, if its Namespace is being deleted.
 fn deadline(member: &Member) -> Option<Timestamp> {
@@ -43,7 +50,11 @@ fn needs_person(member: &Member, hold: &Hold) -> bool {
         _ if hold.obstacle == Obstacle::Temporary => false,
         Reason::InUse | Reason::BucketNotEmpty | Reason::ListInUse => true,
         Reason::InvalidDeletionPolicy | Reason::InvalidManagementPolicy | Reason::AdoptionMismatch => true,
-        Reason::TerminalError => member.progress.rejected == Some(Call::Delete) && !hold.token_rejected,
+        // A token that does not work at all is an outage. One that works lacks a permission.
+        Reason::TerminalError => {
+            let token_works = member.account.found().is_some_and(|account| account.ready() == Some("True"));
+            !hold.is_rate_limited && (token_works || !hold.token_rejected)
+        }
         _ => false,
     }
 }

@@ -201,8 +201,10 @@ pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<()
         return Ok(());
     };
     let zone = GrantingZone { resource: parent, account: member.account.found(), field };
-    match (member.kind.hooks.tenancy.host)(object, parent).as_deref() {
-        _ if is_open_to(member, zone.account, &parent.spec[field])? => Ok(()),
+    let host_of = |object| (member.kind.hooks.tenancy.host)(object, parent);
+    let host = host_of(object);
+    match host.as_deref() {
+        _ if is_open_to(member, zone.account, &parent.spec[field], |live| host_of(live) == host)? => Ok(()),
         Some(host) if zone.grants_host(member, host)? => Ok(()),
         host => Err(zone.refusal(member, reference.kind, host.unwrap_or("a name outside the zone"))),
     }
@@ -220,14 +222,17 @@ pub(super) fn is_insider(member: &Member, account: Option<&Arc<Resource>>) -> Re
 }
 
 /// Whether the member may refer to a resource of this account without an entry in its `grants`. If the account admits every
-/// namespace, written grants are the only boundary that the user has drawn, so they refuse a member that has no object yet.
-pub(super) fn is_open_to(
-    member: &Member,
+/// namespace, written grants are the only boundary that the user has drawn, so they refuse a new reference: one of a member
+/// without an object, or one that `is_in` does not find in its object.
+pub(super) fn is_open_to<'m>(
+    member: &'m Member,
     account: Option<&Arc<Resource>>,
     grants: &Value,
+    is_in: impl Fn(&'m Value) -> bool,
 ) -> Result<bool, Hold> {
     let is_boundary = !grants.is_null() && account.is_some_and(|account| !has_tenants(account));
-    if is_boundary && member.recorded_id().is_none() {
+    let is_added = || !member.object.is_deleting() && member.live.seen().is_some_and(|live| !is_in(live));
+    if is_boundary && (member.recorded_id().is_none() || is_added()) {
         return Ok(false);
     }
     is_insider(member, account)

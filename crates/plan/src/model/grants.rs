@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use kinds::table::Reference;
 use kinds::{Reason, Resource};
+use serde_json::Value;
 
 use crate::model::access;
 use crate::model::hold::Hold;
@@ -64,9 +65,10 @@ pub(crate) fn ensure_all_granted(member: &Member) -> Result<(), Hold> {
 
 fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<(), Hold> {
     let (namespace, field) = (&member.object.metadata.namespace, used.reference.grants.unwrap_or_default());
+    let is_in = |live: &Value| used.id.is_some_and(|id| live.to_string().contains(id));
     if owner.metadata.namespace == *namespace
         || access::includes(&owner.spec[field], namespace, &member.namespace)?
-        || access::is_open_to(member, open_account(member, used, owner), &owner.spec[field])?
+        || access::is_open_to(member, open_account(member, used, owner), &owner.spec[field], is_in)?
     {
         return Ok(());
     }

@@ -30,6 +30,8 @@ pub enum Cause {
 pub struct KeptObject {
     /// The Cloudflare ID of its account.
     pub account: String,
+    /// The name of the CloudflareAccount that managed it. Another token of the account may not see the object.
+    pub account_ref: String,
     /// The kind of its resource.
     pub kind: String,
     /// The namespace of its resource.
@@ -162,7 +164,7 @@ mod tests {
 
     fn kept(kind: &str, number: i64) -> KeptObject {
         let stored = json!({
-            "account": "a1", "kind": kind, "namespace": "shop", "name": "data", "id": format!("id{number}"),
+            "account": "a1", "accountRef": "main", "kind": kind, "namespace": "shop", "name": "data", "id": format!("id{number}"),
             "cause": "namespace-deleted", "at": Timestamp::from_second(number).unwrap(),
         });
         serde_json::from_value(stored).unwrap()

@@ -446,7 +446,7 @@ pub struct DeletionState {
     pub former_holders: super::former_holders::FormerHolders,
     /// What the operator's Lease remembers, once a member has asked for it. `Missing` if the Lease may not be read.
     pub kept_objects: Lookup<super::KeptObjects>,
-    /// The responses by token and URI. Members share them, so ten databases cost no more reads than one.
+    /// The responses by token and request. Members share them, so ten databases cost no more reads than one.
     pub responses: BTreeMap<(CredId, String), ReadResponse>,
 }
 

@@ -27,7 +27,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: T
     match read.what {
         ReadTarget::Usage => quota::fold(snapshot, read, &answer, began),
         ReadTarget::Losses => {
-            snapshot.deletions.responses.insert((read.cred.clone(), read.request.uri()), answer);
+            snapshot.deletions.responses.insert((read.cred.clone(), read.request.to_string()), answer);
         }
         _ => (shape::of_unit(snapshot).fold)(snapshot, read, answer, began),
     }

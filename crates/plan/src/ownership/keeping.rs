@@ -78,6 +78,7 @@ fn entry(task: &DeleteTask<'_>, cause: Cause) -> Option<KeptObject> {
     let parent = id_of(kind.parent()?.field)?;
     Some(KeptObject {
         account: account.to_owned(),
+        account_ref: member.account.found()?.metadata.name.to_string(),
         kind: kind.name.to_owned(),
         namespace: object.metadata.namespace.to_string(),
         name: object.metadata.name.to_string(),
@@ -141,8 +142,13 @@ pub(crate) fn forget(task: &ApplyTask<'_>) -> Option<Step> {
 
 /// Returns the Warning for a member whose object kflare itself has chosen to keep.
 pub(crate) fn event(member: &Member) -> Option<Event> {
-    let note = "the Namespace is being deleted, so kflare has kept the object in Cloudflare; apply the manifest again to get it \
-                back, or see `kflare check`";
-    (member.progress.delete.kept == Some(Cause::NamespaceDeleted))
-        .then(|| Event::warning(Reason::ObjectKept, note))
+    if member.progress.delete.kept != Some(Cause::NamespaceDeleted) {
+        return None;
+    }
+    let note = format!(
+        "Namespace {} is being deleted, so kflare has kept the object in Cloudflare; apply the manifest again to get it back, \
+         or see `kflare check`",
+        member.object.metadata.namespace
+    );
+    Some(Event::warning(Reason::ObjectKept, &note))
 }

@@ -93,7 +93,7 @@ own:
   {{- $resources := without .resources "ingresses/status" "ingressclasses" "deployments" "poddisruptionbudgets" -}}
   {{- /* A DNSPublisher or a DNSRecord may still read Ingresses and Services. */ -}}
   {{- if has "ingresses" $resources }}{{ $_ := set . "verbs" (without .verbs "patch") }}{{ end -}}
-  {{- /* The Lease is patched only to record the default tunnel. */ -}}
+  {{- /* Only the default tunnel needs a patch of the Lease. Kept objects can be recorded with an update. */ -}}
   {{- if has "leases" $resources }}{{ $_ := set . "verbs" (without .verbs "patch") }}{{ end -}}
   {{- if and $resources (not (has "cloudflare-tunnel-ingress-controller.strrl.dev" (.resourceNames | default list))) -}}
     {{- $kept = append $kept (set . "resources" $resources) -}}

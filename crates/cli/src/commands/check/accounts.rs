@@ -9,7 +9,7 @@ use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::{Credentials, SecretRead};
 use operator::reader::is_temporary;
-use plan::model::KeptObjects;
+use plan::model::{KeptObject, KeptObjects};
 use plan::routing::index::TunnelSource;
 use plan::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use plan::routing::model::{DefaultTunnelAccess, Selection};
@@ -129,11 +129,15 @@ impl Check {
                 Served { account: Some(name), default_tunnel, resources, routes, used, is_sandbox }
                     .check(report, &check)
                     .await;
-                // Two CloudflareAccounts can have one account ID.
-                if let (Some(kept), true) = (&kept, checked_accounts.insert(id)) {
-                    let read = async |list: &_| check.objects_of(list).await;
-                    kept::check(report, id, kept, &Vec::from_iter(resources.values()), read).await;
-                }
+                let is_first = checked_accounts.insert(id);
+                // The first token of an account stands in for a CloudflareAccount that is gone.
+                let is_own = |object: &&KeptObject| {
+                    let is_orphan = !resources.contains_key(&(kind.name, Key::new("", &object.account_ref)));
+                    object.account == id && (object.account_ref == **name || is_first && is_orphan)
+                };
+                let own = Vec::from_iter(kept.iter().flat_map(KeptObjects::iter).filter(is_own));
+                let read = async |list: &_| check.objects_of(list).await;
+                kept::check(report, own, &Vec::from_iter(resources.values()), read).await;
             }
         }
         if kept.is_none() && !checked_accounts.is_empty() {

@@ -4,7 +4,7 @@ use cf_api::error::Class;
 use kinds::names::DELETION_POLICY;
 use kinds::{Kind, Resource};
 use plan::model::kept_objects::Cause;
-use plan::model::{KeptObject, KeptObjects, ReadFault};
+use plan::model::{KeptObject, ReadFault};
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
@@ -16,18 +16,16 @@ pub(super) const SUBJECT: &str = "Kept objects";
 /// Reports the kept objects of one account that still exist, and that no resource has taken.
 pub(super) async fn check(
     report: &mut Report,
-    account: &str,
-    all: &KeptObjects,
+    mut open: Vec<&KeptObject>,
     resources: &[&(&Kind, Resource)],
     read: impl AsyncFn(&[ObjectList]) -> Result<Vec<Value>, ReadFault>,
 ) {
     let is_open = |kept: &&KeptObject| {
         let mut own = resources.iter().filter(|(kind, _)| kind.name == kept.kind);
         kept.cause == Cause::NamespaceDeleted
-            && kept.account == account
             && !own.any(|(kind, resource)| kind.external_id(resource) == Some(&kept.id))
     };
-    let mut open = Vec::from_iter(all.iter().filter(is_open));
+    open.retain(is_open);
     open.sort_by_key(|kept| (&kept.kind, &kept.parent, &kept.namespace, &kept.name));
     // Neighbours in this order share their list, so each is read once.
     let same_list = |one: &&KeptObject, other: &&KeptObject| {
@@ -51,9 +49,10 @@ pub(super) async fn check(
 }
 
 fn warning(KeptObject { kind, namespace, name, id, at, .. }: &KeptObject) -> String {
+    let first = if kind == "R2Bucket" { "; a bucket must be emptied first" } else { "" };
     format!(
         "kflare kept the object {id} of {kind} {namespace}/{name} at {at}, when its Namespace was deleted; to get it back, \
          apply the manifest again in that namespace; to destroy it, apply it with {DELETION_POLICY}: delete and then delete \
-         it, or delete the object in the dashboard"
+         it, or delete the object in the dashboard{first}"
     )
 }

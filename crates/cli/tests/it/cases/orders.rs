@@ -2,7 +2,7 @@
 //! and without pauses between the deletions.
 
 use harness::budget;
-use harness::scenario::{Mode, Runner, Script, simulate};
+use harness::scenario::{Failure, Mode, Runner, Script, simulate};
 
 use crate::repository::root;
 use crate::simulation::all;
@@ -23,10 +23,8 @@ cf connect tunnel one
 
 /// A finalizer that is left would keep its namespace or its Tunnel.
 const END: &str = "
-advance 4m
+advance 5m
 expect deployment/one-cloudflared -n edge gone
-cf disconnect tunnel one
-advance 10m
 expect secret/one-cloudflared -n edge gone
 expect poddisruptionbudget/one-cloudflared -n edge gone
 expect cf record a.example.com absent
@@ -47,6 +45,22 @@ fn orders([one, two, three]: [&str; 3]) -> [[&str; 3]; 6] {
     ]
 }
 
+/// Runs a script. The sandbox runs no Pods, so this ends the tunnel's connections once its cloudflared is gone.
+async fn play(text: &str) -> Result<(), Box<Failure>> {
+    let parse = |text| Script::parse("orders", &root().join("scenarios/ingress"), text).unwrap();
+    let mut runner = Runner::new(parse(text), Mode::default()).unwrap();
+    let disconnect = parse("cf disconnect tunnel one");
+    for step in &parse(text).steps {
+        runner.step(step).await?;
+        let world = &runner.world;
+        let is_connected = world.cloudflare.tunnels().iter().any(|tunnel| tunnel["status"] == "healthy");
+        if is_connected && world.kubernetes.get("Deployment", Some("edge"), "one-cloudflared").is_none() {
+            runner.step(&disconnect.steps[0]).await?;
+        }
+    }
+    Ok(())
+}
+
 /// The budget of scripts.
 const SCRIPTS_BUDGET: usize = 5;
 
@@ -57,13 +71,13 @@ fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_record_no_finalizer_a
         for order in orders(["namespace/apps", "ingressclass/one", tunnel]) {
             for pause in ["", "advance 100ms\n", "advance 30s\n", "advance 5m\n", "crash\nstart\n"] {
                 let deletions: String = order.iter().map(|what| format!("delete {what}\n{pause}")).collect();
-                scripts.push(format!("{}{deletions}{END}{last}", SCENE.trim_start()));
+                let waits = "advance 30s\n".repeat(12);
+                scripts.push(format!("{}{deletions}{waits}{END}{last}", SCENE.trim_start()));
             }
         }
     }
     let failures = all(&budget::sample(&scripts, SCRIPTS_BUDGET), |text| {
-        let script = Script::parse("orders", &root().join("scenarios/ingress"), text).unwrap();
-        let ran = simulate(async { Runner::new(script, Mode::default()).unwrap().run().await });
+        let ran = simulate(play(text));
         ran.unwrap().err().map(|failure| format!("{failure}\n{text}\n")).into_iter().collect()
     });
     assert!(failures.is_empty(), "{} orders fail:\n{}", failures.len(), failures.join("\n"));

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
+use plan::decide::teardown;
 use plan::model::{Claim, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes};
 use plan::ownership::successor::Successors;
 use plan::routing::model::zone_kind;
@@ -252,7 +253,10 @@ impl<'c> CacheView<'c> {
             member.dependents.push(child.to_string());
             let is_going = cache.is_going(child);
             let is_new = cache.created(child) > member.object.metadata.deletion_timestamp;
-            member.has_leaving_users |= is_going;
+            // In a Namespace that stays, a deletion can wait for a person forever.
+            member.has_leaving_users |= is_going
+                && (cache.namespaces().get(child.key.namespace.as_str()).is_some_and(teardown::is_torn_down)
+                    || cache.get(child.kind, &child.key).found().is_some_and(teardown::is_leaving));
             member.new_dependents += usize::from(is_new && !is_going);
             member.has_dependent_credential |= of.traits().is_credential;
             if let Some(Lookup::Found(child)) =

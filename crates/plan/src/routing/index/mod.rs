@@ -62,6 +62,7 @@ use super::model::{HostOwnership, Objects, Resources, Role, RoutingConfig, Wakes
 use super::source::gateway::objects::HTTP_ROUTE;
 use super::source::{RouteSource, SOURCES, Topology};
 use crate::model::{RouteKey, Source};
+use crate::protective::NAMESPACE_DELETED;
 use crate::protective::{Attempt, on_namespace};
 
 /// The state shared by all routing reconciles.
@@ -284,7 +285,9 @@ impl Index {
     ) {
         let attempts: Vec<Attempt> =
             labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
-        self.watched.topology.namespaces.remove(name);
+        let before = self.watched.topology.namespaces.remove(name);
+        let is_deleted = |labels: &BTreeMap<String, String>| labels.contains_key(NAMESPACE_DELETED);
+        let is_newly_deleted = labels.is_some_and(is_deleted) && !before.as_ref().is_some_and(is_deleted);
         self.watched.topology.namespaces.extend(labels.map(|labels| (name.to_owned(), labels.clone())));
         let is_selected = self.is_selected_by_label(name)
             || self.watched.topology.publishers.reads_namespace_labels()
@@ -294,7 +297,10 @@ impl Index {
                 .network_grants
                 .iter()
                 .any(|grant| !grant["namespaces"]["selector"].is_null());
-        if self.watched.namespaces.remove(name).unwrap_or_default() != attempts || is_selected {
+        if self.watched.namespaces.remove(name).unwrap_or_default() != attempts
+            || is_selected
+            || is_newly_deleted
+        {
             self.changed(Role::Class, "Namespace", &Key::new("", name), wakes);
         }
         self.watched.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));

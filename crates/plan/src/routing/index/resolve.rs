@@ -13,11 +13,13 @@ use super::store::{Resolved, Row};
 use super::view::RoutingView;
 use crate::dns::{AllowedNamespaces, tunnel_target};
 use crate::model::Lookup;
+use crate::protective::NAMESPACE_DELETED;
 use crate::protective::on_class;
 use crate::routing::model::{
     Assignment, ExposureContext, HostOwnership, Role, RouteState, SERVICE, Selection, Services, parse,
     protection,
 };
+use crate::routing::source::annotations;
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::interface::Inputs;
@@ -255,6 +257,10 @@ impl Index {
             self.watched.namespaces.get(&object.metadata.namespace).cloned().unwrap_or_default();
         for attempt in classes.flat_map(|one| on_class(from.class.kind, &one.metadata)).chain(on_namespace) {
             protection::inherit(&mut object.metadata, &attempt, self.settings.deletion_guards);
+        }
+        let labels = self.watched.topology.namespaces.get(&object.metadata.namespace);
+        if labels.is_some_and(|labels| labels.contains_key(NAMESPACE_DELETED)) {
+            annotations::retain_if_invalid(&mut object.metadata);
         }
     }
 }

@@ -328,6 +328,13 @@ pub(super) fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
     Ok(policy(metadata, names::DELETION_POLICY, ["retain", "delete"])? == Some(true))
 }
 
+/// Makes an invalid deletion policy count as `retain`, so that a deleted route waits for no correction.
+pub(crate) fn retain_if_invalid(metadata: &mut Meta) {
+    if metadata.deletion_timestamp.is_some() && retains(metadata).is_err() {
+        metadata.annotations.insert(names::DELETION_POLICY.to_owned(), "retain".to_owned());
+    }
+}
+
 /// The schemes for reaching a Service, as listed in Cloudflare's API documentation for tunnel configurations.
 const SCHEMES: [&str; 6] = ["http", "https", "tcp", "ssh", "rdp", "smb"];
 

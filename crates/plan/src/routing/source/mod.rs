@@ -1,7 +1,7 @@
 //! Lists the sources of routes. Only a source reads the fields of its objects.
 
 pub(super) mod access;
-mod annotations;
+pub(super) mod annotations;
 mod applications;
 mod declared_paths;
 pub mod gateway;

@@ -113,7 +113,7 @@ impl<'p> Probe<'p> {
 
     fn response(&self, read: Option<Request>, paging: Option<Paging>) -> Result<&'p ReadResponse, Doubt> {
         let read = read.ok_or_else(|| Doubt::Failed(unexpected_response()))?;
-        match self.snapshot.deletions.responses.get(&(self.context.cred.clone(), read.uri())) {
+        match self.snapshot.deletions.responses.get(&(self.context.cred.clone(), read.to_string())) {
             None => Err(Doubt::Unread(Box::new(read), paging)),
             Some(ReadResponse::Failed(fault)) => Err(Doubt::Failed(fault.clone())),
             Some(response) => Ok(response),

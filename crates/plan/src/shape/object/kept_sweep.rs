@@ -31,7 +31,10 @@ fn sweep<'s>(snapshot: &'s Snapshot, account: &Member) -> Option<Sweep<'s>> {
     }
     let (all, context) = (snapshot.deletions.kept_objects.found()?, context::for_apply(account).ok()?);
     let (mut reads, mut obsolete) = (Reads::new(snapshot, account, &context), Vec::new());
-    for kept in all.iter().filter(|kept| kept.account == context.account) {
+    let is_own = |kept: &&KeptObject| {
+        kept.account == context.account && kept.account_ref == *account.object.metadata.name
+    };
+    for kept in all.iter().filter(is_own) {
         let Some(kind) = kinds::kind(&kept.kind) else { continue };
         let is_taken = account
             .registry

@@ -70,7 +70,7 @@ impl Search<'_> {
             self.losses.unread.push((kind.name, unexpected_response()));
             return None;
         };
-        let response = self.state.responses.get(&(self.context.cred.clone(), read.0.uri()));
+        let response = self.state.responses.get(&(self.context.cred.clone(), read.0.to_string()));
         // The kinds of one phase ask for the same read.
         if response.is_none() && !self.losses.pending.contains(&read) {
             self.losses.pending.push(read);

@@ -40,7 +40,8 @@ impl<'s> Reads<'s> {
         if read.0.path.split('/').any(is_placeholder_id) {
             return None;
         }
-        let response = self.snapshot.deletions.responses.get(&(self.context.cred.clone(), read.0.uri()));
+        let response =
+            self.snapshot.deletions.responses.get(&(self.context.cred.clone(), read.0.to_string()));
         if response.is_none() && !self.pending.contains(&read) {
             self.pending.push(read);
         }
