@@ -149,11 +149,8 @@ impl Check {
             report.add(Verdict::Failed, DEFAULT_TUNNEL, problem);
         }
         if report.lines.len() == before {
-            report.add(
-                Verdict::Warning,
-                "Tokens",
-                "none found; create a CloudflareAccount, or configure the default tunnel",
-            );
+            let advice = "none found; create a CloudflareAccount, or configure the default tunnel";
+            report.add(Verdict::Warning, "Tokens", advice);
         } else {
             report.add(Verdict::Skipped, "Writes", WRITES);
         }
