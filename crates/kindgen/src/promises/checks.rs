@@ -63,12 +63,15 @@ pub(super) fn prune(list: &mut Checklist<'_>) {
             manifest.object["metadata"]["namespace"] = json!("shop");
         }
         let manifests = scene.needs.manifests.iter().chain([&scene.resource]);
+        // An account is not in the Namespace, and keeps the grants of the setup.
+        let manifests = manifests.filter(|manifest| manifest.object["kind"] != "CloudflareAccount");
         let revert = Vec::from_iter(manifests.map(Manifest::apply)).join("\n");
         let fill = table.promises.fill.as_deref().unwrap_or_default().join("\n");
         let has_data = table.loses.is_some() || table.promises.fill.is_some();
         let data = if has_data { scene.fill(include_str!("prune_data.in"), &[]) } else { String::new() };
         let script =
             scene.fill(include_str!("prune.in"), &[("fill", fill), ("revert", revert), ("data", data)]);
+        let script = script.replace(r#""names": ["default"]"#, r#""names": ["shop"]"#);
         Vec::from_iter(script.lines().map(in_shop)).join("\n")
     };
     list.add("sample", Scene::usual(list).map(script));

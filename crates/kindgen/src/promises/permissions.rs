@@ -15,9 +15,13 @@ pub(super) fn permissions(list: &mut Checklist<'_>) {
         // Every scenario starts with an account, so only a request makes kflare read it again.
         let request = format!("annotate {} kflare.dev/reconcile-at=now", scene.resource.name());
         let recheck = if table.secret.is_some() { request } else { String::new() };
+        // The deletion of such an object always waits.
+        let always_waits = table.loses.is_some() && table.promises.fill.is_none();
+        let policy = format!("annotate {} kflare.dev/deletion-policy=delete", scene.resource.name());
+        let confirm = if always_waits { policy } else { String::new() };
         scene.fill(
             include_str!("permissions.in"),
-            &[("edit", scene.with_spec(edit).apply()), ("recheck", recheck)],
+            &[("edit", scene.with_spec(edit).apply()), ("recheck", recheck), ("confirm", confirm)],
         )
     };
     let variants = table.promises.permissions.iter().map(|(name, patch)| (name.as_str(), Some(patch)));
