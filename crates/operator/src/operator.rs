@@ -289,6 +289,9 @@ fn watch_routing(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &m
     }
     if routing.sources.gateway_controller.is_some() {
         tasks.spawn(gateways::watch(kube.clone(), config.clone(), Arc::clone(shared)));
+    } else {
+        shared.lock().update_routing_index(|index, _| index.await_gateway_marker());
+        tasks.spawn(gateways::keep_served(kube.clone(), config.clone(), Arc::clone(shared)));
     }
     for of in Watched::all().filter(|of| !of.is_optional) {
         let shared = Arc::clone(shared);

@@ -89,7 +89,7 @@ failover: false
 
 gatewayAPI:
   # -- Serve Gateways and HTTPRoutes, and add the roles for them. Install the CRDs of Gateway API first. Turning it off
-  # removes the rules and DNS records of all routes but not their finalizers, so delete the Gateways first.
+  # leaves the hosts of all routes public, and their finalizers in place, so delete the Gateways first.
   enabled: false
   # -- Name of the GatewayClass to create. Empty creates none.
   gatewayClassName: cloudflare-tunnel

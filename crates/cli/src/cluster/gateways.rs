@@ -27,6 +27,8 @@ pub(crate) struct Gateways {
     pub(crate) obstacle: Option<ClusterError>,
     /// Whether the operator's Lease says that it serves Gateways.
     pub(crate) are_served: bool,
+    /// Whether it says so although Gateway API is off, so that the operator keeps their rules.
+    pub(crate) are_kept: bool,
     /// The annotations of that Lease, which record the retained tunnels of Gateways. Null if it cannot be read.
     pub(crate) lease: Value,
 }
@@ -40,11 +42,13 @@ impl Gateways {
         routing: Option<&RoutingConfig>,
     ) -> Result<Self, ClusterError> {
         let mut found = Self::default();
-        let Some(routing) = routing.filter(|it| it.sources.gateway_controller.is_some()) else {
-            return Ok(found);
-        };
-        found.are_served =
+        let Some(routing) = routing else { return Ok(found) };
+        let may_be_served =
             tokio::time::timeout(REQUEST_TIMEOUT, may_serve_gateways(client, routing)).await.unwrap_or(true);
+        if routing.sources.gateway_controller.is_none() {
+            return Ok(Self { are_kept: may_be_served, ..found });
+        }
+        found.are_served = may_be_served;
         // Discovery comes first, because the API server also forbids lists of kinds that it does not have.
         let discovery =
             timed_request(server, GROUP.to_owned(), client.list_api_group_resources(GATEWAY.api_version));

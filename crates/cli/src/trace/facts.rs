@@ -69,7 +69,7 @@ fn routes(snapshot: &Snapshot, routing: &RoutingConfig, scope: WatchScope) -> Ro
 fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Connector {
     let installation = &snapshot.installation;
     let location = match source {
-        TunnelSource::Default => {
+        TunnelSource::Default | TunnelSource::Previous(_) => {
             Location::Flags { namespace: installation.lease.namespace.to_string(), owner: None }
         }
         TunnelSource::Tunnel(key) => {

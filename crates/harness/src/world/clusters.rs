@@ -5,7 +5,7 @@ use operator::config::RegistryConfig;
 use sandbox::kubernetes::{ApiServer, Status};
 use serde_json::Value;
 
-use super::{Flags, Options, ResourceType, World, fixture};
+use super::{Flags, GatewayApi, Options, ResourceType, World, fixture};
 
 /// The name of a world's first cluster.
 pub const FIRST_CLUSTER: &str = "main";
@@ -25,6 +25,8 @@ pub struct ClusterSpec {
     pub fails_over: Option<bool>,
     /// `--cloudflare-tunnel-name`.
     pub tunnel: Option<String>,
+    /// Whether `--controllers` includes `gateway`.
+    pub serves_gateways: Option<bool>,
     /// `--observe-only`.
     pub observes: Option<bool>,
     /// Whether its operator waits for `start`.
@@ -98,6 +100,9 @@ impl World {
         others.iter_mut().filter(|it| it.name == spec.name).for_each(|it| std::mem::swap(self, it));
         (self.others, self.forgotten) = (others, forgotten);
         spec.configure(&mut self.options.operator);
+        if let Some(serves) = spec.serves_gateways {
+            self.options.gateway = if serves { GatewayApi::On } else { GatewayApi::Off };
+        }
         self.restore(backup.unwrap_or_default())?;
         if is_new && !spec.is_stopped {
             self.start();

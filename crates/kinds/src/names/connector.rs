@@ -7,6 +7,12 @@ pub const DEPLOYMENT: &str = "controlled-cloudflared-connector";
 pub const SECRET: &str = "controlled-cloudflared-token";
 /// Key of the token in that Secret.
 pub const TOKEN_KEY: &str = "tunnel-token";
+/// Name of the Deployment that connects a new default tunnel while [`DEPLOYMENT`] still serves the previous one.
+pub const INTERIM_DEPLOYMENT: &str = "controlled-cloudflared-connector-interim";
+/// Key of that Deployment's token. It is in [`SECRET`] too, because kflare's role may be limited to that name.
+pub const INTERIM_TOKEN_KEY: &str = "interim-tunnel-token";
+/// Label that tells that Deployment and its Pods from the usual ones. The value is `true`.
+pub const INTERIM_LABEL: &str = "kflare.dev/interim";
 /// Label on the default tunnel's objects. The value is the name of the Deployment.
 pub const CONNECTOR_LABEL: &str = super::ingress::CONTROLLER;
 /// Second label on the default tunnel's Deployment and Pods.

@@ -43,7 +43,7 @@ pub const RULE_ID: &str = "kflare.dev/rule-id";
 pub const EXPORTED_HASH: &str = "kflare.dev/exported-hash";
 /// Annotation that decides whether the Cloudflare object is deleted with the resource: `delete` or `retain`.
 pub const DELETION_POLICY: &str = "kflare.dev/deletion-policy";
-/// Annotation with the ages and dates of lifecycle rules, separated by commas, that are meant as early as they are.
+/// Annotation with the ages and dates, separated by commas, after which stored data is meant to expire.
 pub const CONFIRM_EXPIRY: &str = "kflare.dev/confirm-expiry";
 /// Annotation that users change to have Cloudflare read again for an object. Any new value will do.
 pub const RECONCILE_AT: &str = "kflare.dev/reconcile-at";
@@ -64,6 +64,10 @@ pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 
 /// Annotation on kflare's Lease with the default tunnel's name from the flags and its ID, as `NAME=ID`.
 pub const DEFAULT_TUNNEL: &str = "kflare.dev/default-tunnel";
+
+/// Prefix of the annotations on kflare's Lease for the tunnels that the flags named before, while hosts move away from them.
+/// The tunnel's ID completes the key, and the value is `NAME=ID`.
+pub const PREVIOUS_TUNNEL_PREFIX: &str = "kflare.dev/previous-tunnel-";
 
 /// Annotation beside [`TUNNEL_TAKEN`] with the hosts that stay public only because another cluster holds them,
 /// separated by commas.

@@ -213,6 +213,11 @@ impl ReconcileContext<'_> {
     pub(super) async fn is_cache_current(&self, at: u64) -> Result<bool, ReconcileError> {
         for of in Watched::all().filter(|of| of.role != Role::Backend) {
             if of.is_optional && !self.is_listable(of).await? {
+                // When Gateway API is turned off, Helm deletes the GatewayClass and the roles before this process ends.
+                let state = self.context.shared.lock();
+                if state.routing.as_ref().is_some_and(|index| index.watches(of) && index.has_lost_a_class()) {
+                    return Ok(false);
+                }
                 continue;
             }
             let listed = self.versions(of).await?;
@@ -291,7 +296,7 @@ fn has_certificate(secret: &Secret) -> bool {
 }
 
 /// The tunnel ID in a connector's token, which is base64-encoded JSON.
-fn tunnel_of_token(text: &str) -> Option<String> {
+pub(super) fn tunnel_of_token(text: &str) -> Option<String> {
     let decoded: ByteString = serde_json::from_value(json!(text.trim())).ok()?;
     Some(serde_json::from_slice::<Value>(&decoded.0).ok()?["t"].as_str()?.to_owned())
 }

@@ -17,6 +17,9 @@ use crate::cache::scope::routing_apis;
 use crate::limits::{GATEWAY_API_DENIED_INTERVAL, GATEWAY_API_POLL_INTERVAL};
 use crate::state::Shared;
 
+/// Ends the warnings about rules that are kept.
+const HOW_TO_REMOVE: &str = "to remove them, let kflare serve Gateway API again and delete the Gateways, or remove annotation kflare.dev/serves-gateways from kflare's Lease";
+
 /// The reason why Gateway API cannot be watched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Obstacle {
@@ -82,6 +85,29 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
     .await;
 }
 
+/// Keeps the rules and records of Gateways while Gateway API is off, for as long as the Lease says that any were served. Runs
+/// until the future is dropped.
+pub async fn keep_served(client: Client, config: Config, shared: Arc<Shared>) {
+    let Config { routing: Some(routing), timings, .. } = &config else { return };
+    let mut has_warned = false;
+    loop {
+        let may_be_served = may_serve_gateways(&client, routing).await;
+        shared
+            .lock()
+            .update_routing_index(|index, wakes| index.gateways_are_unreadable(may_be_served, wakes));
+        shared.notify();
+        if !may_be_served {
+            return std::future::pending().await;
+        }
+        if !std::mem::replace(&mut has_warned, true) {
+            tracing::warn!(
+                "Gateway API is off, so tunnel rules and DNS records that may belong to Gateways are kept; {HOW_TO_REMOVE}"
+            );
+        }
+        tokio::time::sleep(timings.pause(GATEWAY_API_POLL_INTERVAL)).await;
+    }
+}
+
 async fn probe(client: &Client, namespaces: &BTreeSet<String>) -> Result<(), Obstacle> {
     // Discovery comes first, because denied lists fill the cluster's audit log.
     client.list_api_group_resources(GATEWAY.api_version).await?;
@@ -116,9 +142,7 @@ fn log(obstacle: Obstacle, may_be_served: bool) {
         Obstacle::Failed => "Gateway API objects cannot be listed at the moment",
     };
     if may_be_served {
-        tracing::warn!(
-            "{why}, so tunnel rules that may belong to Gateways are kept; to remove them, leave gateway out of --controllers"
-        );
+        tracing::warn!("{why}, so tunnel rules that may belong to Gateways are kept; {HOW_TO_REMOVE}");
     } else {
         tracing::info!("{why}, so no Gateway is served");
     }

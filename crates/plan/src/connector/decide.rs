@@ -142,11 +142,12 @@ impl<'a> Connector<'a> {
         let live = self.secret.map(|secret| &secret.object);
         let mut why = live.map(|live| drift(&built, live)).unwrap_or_default();
         // A metadata-only read of a Secret omits `type`. The field is immutable, so it need not be compared.
-        why.retain(|difference| difference.path != "type");
+        // An interim connector has only its token in the Secret of the usual one.
+        why.retain(|difference| difference.path != "type" && self.layout.token_key == key::TOKEN_KEY);
         let current = self.secret.and_then(|secret| secret.token.as_ref());
         if let Some(live) = live.filter(|_| current != Some(&self.token)) {
             let from = current.map_or_else(|| json!(null), |current| json!(format!("hash {current}")));
-            let path = ["data".to_owned(), key::TOKEN_KEY.to_owned()];
+            let path = ["data".to_owned(), self.layout.token_key.to_owned()];
             let to = json!(format!("hash {}", self.token));
             why.push(attributed(Difference::at(&path, &from, &to), live));
         }

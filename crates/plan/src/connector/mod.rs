@@ -22,6 +22,7 @@ mod customization;
 mod decide;
 mod hold;
 mod image;
+pub mod interim;
 mod lag;
 mod live;
 mod managers;

@@ -45,6 +45,13 @@ pub enum Location {
         /// The controller's own Deployment, if the flags name one. The connector is garbage-collected with it.
         owner: Option<Lookup<Owner>>,
     },
+    /// The default tunnel, while the objects of [`Self::Flags`] still serve the previous one.
+    Interim {
+        /// The namespace of the connector's objects.
+        namespace: String,
+        /// The same owner as theirs.
+        owner: Option<Lookup<Owner>>,
+    },
     /// The tunnel of a Tunnel resource. The connector runs in that resource's namespace.
     Tunnel {
         /// The Tunnel's namespace and name.
@@ -64,6 +71,7 @@ impl Location {
     pub fn deployment(&self) -> Key {
         match self {
             Self::Flags { namespace, .. } => Key::new(namespace.clone(), key::DEPLOYMENT),
+            Self::Interim { namespace, .. } => Key::new(namespace.clone(), key::INTERIM_DEPLOYMENT),
             Self::Tunnel { tunnel, .. } => {
                 Key::new(tunnel.namespace.clone(), format!("{}{}", tunnel.name, key::SUFFIX))
             }
@@ -103,6 +111,8 @@ pub(super) struct Layout {
     pub(super) namespace: String,
     pub(super) deployment: String,
     pub(super) secret: String,
+    /// The key of the token in the Secret.
+    pub(super) token_key: &'static str,
     pub(super) container: &'static str,
     /// The key and value of the label that identifies an object as managed by kflare.
     pub(super) proof: (&'static str, String),
@@ -122,6 +132,7 @@ impl Layout {
                 namespace: namespace.clone(),
                 deployment: key::DEPLOYMENT.to_owned(),
                 secret: key::SECRET.to_owned(),
+                token_key: key::TOKEN_KEY,
                 container: key::DEPLOYMENT,
                 proof: (key::CONNECTOR_LABEL, key::DEPLOYMENT.to_owned()),
                 selector: json!({ key::APP_LABEL: key::DEPLOYMENT, key::CONNECTOR_LABEL: key::DEPLOYMENT }),
@@ -129,6 +140,17 @@ impl Layout {
                 owners: owner.iter().map(deployment_reference).collect::<Result<_, _>>()?,
                 plain: true,
             }),
+            Location::Interim { namespace, owner } => {
+                let mut layout =
+                    Self::of(&Location::Flags { namespace: namespace.clone(), owner: owner.clone() })?;
+                // The Pods keep the usual labels, because NetworkPolicies admit cloudflared by those.
+                layout.selector[key::INTERIM_LABEL] = json!("true");
+                Ok(Self {
+                    deployment: key::INTERIM_DEPLOYMENT.to_owned(),
+                    token_key: key::INTERIM_TOKEN_KEY,
+                    ..layout
+                })
+            }
             Location::Tunnel { tunnel, uid, namespace, id } => {
                 let name = location.deployment().name.to_string();
                 if name.len() > NAME_MAX {
@@ -145,6 +167,7 @@ impl Layout {
                     namespace: tunnel.namespace.to_string(),
                     deployment: name.clone(),
                     secret: name,
+                    token_key: key::TOKEN_KEY,
                     container: key::CONTAINER,
                     proof: (names::TUNNEL_LABEL, id.clone()),
                     selector: json!({ names::TUNNEL_LABEL: id }),

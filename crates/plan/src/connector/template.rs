@@ -113,7 +113,7 @@ fn container(settings: &Settings, layout: &Layout, image: &str) -> Value {
         "command": command,
         "env": [{
             "name": key::TOKEN_VARIABLE,
-            "valueFrom": { "secretKeyRef": { "name": layout.secret, "key": key::TOKEN_KEY } },
+            "valueFrom": { "secretKeyRef": { "name": layout.secret, "key": layout.token_key } },
         }],
     })
 }

@@ -304,13 +304,14 @@ impl Registry {
         !resources.contains(&own.resource()) && !resources.is_disjoint(&self.unsettled)
     }
 
-    /// Returns true if routes have used a tunnel in a cluster of this owner, or of the owner that it is taken from.
-    pub(crate) fn was_used_by_routes(&self, query: Query<'_>) -> bool {
+    /// Returns a cluster of this owner, or of the owner that a tunnel is taken from, whose routes have used the tunnel. This
+    /// cluster comes first.
+    pub(crate) fn user_by_routes(&self, query: Query<'_>) -> Option<&Cluster> {
         let is_trusted = |cluster: &&Cluster| {
             cluster.owner == self.identity.owner || Some(&*cluster.owner) == query.take_from
         };
-        let mut clusters = self.clusters.iter().filter(is_trusted);
-        clusters.any(|cluster| cluster.entries_for(query.object).any(|entry| entry.is_route))
+        let mut clusters = self.own().into_iter().chain(self.others().filter(is_trusted));
+        clusters.find(|cluster| cluster.entries_for(query.object).any(|entry| entry.is_route))
     }
 
     /// Returns true if a peer has an entry for the object, whether it is alive or not.

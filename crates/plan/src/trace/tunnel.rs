@@ -19,7 +19,9 @@ use crate::routing::model::SERVICE;
 pub fn tunnel_link(facts: &Facts, source: &TunnelSource) -> Link {
     match (facts.tunnels.get(source), source) {
         (Some(tunnel), _) => tunnel.link.clone(),
-        (None, TunnelSource::Default) => Step::Tunnel.link("(default tunnel)", Health::UNCHECKED),
+        (None, TunnelSource::Default | TunnelSource::Previous(_)) => {
+            Step::Tunnel.link("(default tunnel)", Health::UNCHECKED)
+        }
         (None, TunnelSource::Tunnel(key)) => {
             let missing = "it does not exist; create it, or correct the reference";
             let health =

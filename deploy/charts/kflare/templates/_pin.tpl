@@ -37,7 +37,7 @@ makes none: only one that renames the Deployment, or changes ownerID or clusterN
         (print "  The values have: " (include "kflare.describeEnvironment" (list $new $changesAccount)))
         "Check the values file and the Kubernetes context."
         "If you do want both changes, make them in two upgrades: first change the default tunnel, and then ownerID and clusterName."
-        "After the first, each host of the old tunnel is down until you annotate its route with kflare.dev/adoption-policy=adopt." -}}
+        "Wait with the second until the hosts have moved to the new tunnel." -}}
     {{- fail (join "\n" $lines) -}}
   {{- end -}}
 {{- end -}}

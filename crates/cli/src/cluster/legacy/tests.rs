@@ -74,7 +74,7 @@ fn the_text_of_a_notice_about_a_zone_or_a_whole_route_gives_its_finding() {
         Notice::TunnelHeld(route.member()),
         Notice::DefaultConflict { winner: route },
         Notice::ForeignRules(why()),
-        Notice::TunnelInUse(why()),
+        Notice::TunnelInUse { hosts: why(), forget: None },
         Notice::TunnelOfOwner { other: why(), forget: why() },
         Notice::Kept(why()),
         Notice::RulesOverwritten,

@@ -59,7 +59,9 @@ pub(super) fn tunnel(
     let status = tunnel.map(|tunnel| as_text(&tunnel["status"]));
     let if_unused = match source {
         // The operator would create it again.
-        TunnelSource::Default => "it is down, but nothing in this cluster uses it",
+        TunnelSource::Default | TunnelSource::Previous(_) => {
+            "it is down, but nothing in this cluster uses it"
+        }
         TunnelSource::Tunnel(_) => {
             "it is down, but nothing in this cluster uses it; unless something else does, you can delete it"
         }

@@ -40,7 +40,7 @@ impl UsedTunnels {
                 // A published Gateway may have no host yet.
                 _ if route.exposed.hosts.as_ref().is_some_and(BTreeSet::is_empty)
                     && route.exposed.paths.is_empty() => {}
-                Some(TunnelSource::Default) => {
+                Some(TunnelSource::Default | TunnelSource::Previous(_)) => {
                     used.names.extend(default_name.map(str::to_owned));
                     used.ids.extend(default_id.map(str::to_owned));
                 }

@@ -126,8 +126,9 @@ impl RoutingInputs {
         match live {
             Ok(mut live) => {
                 // The operator also keeps their rules while the CRDs are missing.
-                live.hides_gateways =
-                    is_hidden || gateways.are_served && gateways.obstacle.is_some() && given.is_empty();
+                live.hides_gateways = is_hidden
+                    || gateways.are_kept
+                    || gateways.are_served && gateways.obstacle.is_some() && given.is_empty();
                 let live =
                     Some(if has_gateways && !live.hides_gateways { live.with(gateways) } else { live });
                 let is_lacking = is_hidden && (!given.is_empty() || question.all || question.prune.is_some());

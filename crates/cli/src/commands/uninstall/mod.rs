@@ -26,6 +26,7 @@ use operator::registry::Opened;
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
 use plan::RouteKey;
+use plan::routing::index::TunnelSource;
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::config::DefaultTunnelAccess;
 
@@ -224,7 +225,9 @@ fn tunnel_name_mismatch(routes: &Routes, addressed: &BTreeSet<String>) -> Option
     if addressed.iter().any(|id| is_at(of_flags, id)) {
         return None;
     }
-    let other = addressed.iter().find(|id| !routes.tunnels.iter().any(|tunnel| is_at(tunnel, id)))?;
+    // With a wrong name, the real default tunnel looks like a previous one.
+    let named = routes.tunnels.iter().filter(|tunnel| !matches!(tunnel.source, TunnelSource::Previous(_)));
+    let other = addressed.iter().find(|id| !named.clone().any(|tunnel| is_at(tunnel, id)))?;
     Some(format!(
         "nothing was removed: Ingresses or Gateways use the tunnel with ID {other}, and none uses tunnel {}. Check that \
          --cloudflare-tunnel-name is the same as for kflare run. If it is, remove the finalizer from those \

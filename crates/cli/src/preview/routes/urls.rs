@@ -101,10 +101,8 @@ impl RoutingPlan {
         if urls.is_empty() {
             return Vec::new();
         }
-        let source =
-            |tunnel: &TunnelRoutes| tunnel.object.clone().map_or(TunnelSource::Default, TunnelSource::Tunnel);
         let listings =
-            self.routes.tunnels.iter().map(|tunnel| (source(tunnel), Listing::new(tunnel))).collect();
+            self.routes.tunnels.iter().map(|tunnel| (tunnel.source.clone(), Listing::new(tunnel))).collect();
         let (mut destinations, obstacles) = (Destinations::new(&self.facts), self.routes.dns_obstacles());
         urls.into_iter().map(|url| reach(&mut destinations, &listings, &obstacles, url)).collect()
     }

@@ -127,6 +127,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
             Some(("priority", number)) => spec.priority = Some(priority(number)?),
             Some(("failover", state)) => spec.fails_over = Some(is_on(state)?),
             Some(("tunnel", name)) => spec.tunnel = Some(name.to_owned()),
+            Some(("gateway", state)) => spec.serves_gateways = Some(is_on(state)?),
             Some(("from", name)) => spec.from = Some(name.to_owned()),
             _ => {
                 return Err(Problem::unknown(
@@ -138,6 +139,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
                         "priority=",
                         "failover=",
                         "tunnel=",
+                        "gateway=",
                         "observe=",
                         "stopped",
                         "from=",

@@ -13,12 +13,12 @@ use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::connector::{
-    ConnectorConfig, Decision, Hold, Location, Owner, Settings, Target, TokenHash, decide, predecessor,
-    remove, stop,
+    ConnectorConfig, Decision, Hold, Location, Owner, Settings, Step, Target, TokenHash, decide, interim,
+    predecessor, remove, stop,
 };
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use plan::model::namespace_owner;
-use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
+use plan::routing::index::{ConnectorNeed, ConnectorPlace, RunningTunnels, TunnelSource, TunnelToken};
 use plan::routing::model::sources::CLASS;
 use plan::routing::reconcile::{Answers, Endpoint, ReconcileError};
 use plan::{Event, Lookup, MemberId, NextCheck};
@@ -40,9 +40,12 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
     let (need, at) = {
         let state = work.context.shared.lock();
         let Some(index) = &state.routing else { return Ok(NextCheck::Forget) };
-        let exists = state
-            .connectors
-            .has_deployment(&tunnel, index.source_of(&tunnel) == Some(&TunnelSource::Default));
+        let has_usual_deployment = match index.source_of(&tunnel) {
+            Some(TunnelSource::Default) => index.previous_defaults().next().is_none(),
+            Some(TunnelSource::Previous(_)) => true,
+            Some(TunnelSource::Tunnel(_)) | None => false,
+        };
+        let exists = state.connectors.has_deployment(&tunnel, has_usual_deployment);
         let is_watched =
             |key: &Key| !state.cache.is_unwatched(&MemberId { kind: PARAMETERS_KIND, key: key.clone() });
         let labelled = state
@@ -62,15 +65,20 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
         ConnectorNeed::Keep => Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift)),
         ConnectorNeed::Untaken => Ok(NextCheck::Wait),
         ConnectorNeed::Run(source) => {
+            let place = place(work, &source).await?;
+            if place == ConnectorPlace::Nowhere {
+                return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift));
+            }
+            let connector = Connector { source: &source, tunnel: &tunnel, place };
             match is_spare(work, &source, &tunnel).await? {
                 Some(false) => {}
-                Some(true) => return stand_down(work, &config, &source, &tunnel).await,
+                Some(true) => return stand_down(work, &config, connector).await,
                 None => return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Retry)),
             }
             let token = token(work, &source, &tunnel, config.token_interval).await?;
             let is_lagging = health::is_lagging(work, &source, &tunnel).await;
             let mut observed = None;
-            let done = apply_steps(work, &config, (&source, &tunnel), token, is_lagging, &mut observed).await;
+            let done = apply_steps(work, &config, connector, token, is_lagging, &mut observed).await;
             if let Some(observed) = &observed {
                 let blocked = done.as_ref().err().map(|failure| failure.message.as_str());
                 health::report(work, &tunnel, observed, config.pods, blocked);
@@ -87,6 +95,52 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
             end(work, &key, &location, at).await
         }
     }
+}
+
+/// The connector that a reconcile runs.
+#[derive(Clone, Copy)]
+struct Connector<'a> {
+    source: &'a TunnelSource,
+    /// The tunnel's ID.
+    tunnel: &'a str,
+    place: ConnectorPlace,
+}
+
+impl Connector<'_> {
+    async fn state<'w>(
+        self,
+        work: &'w ReconcileContext<'w>,
+        config: &ConnectorConfig,
+    ) -> Result<ConnectorState<'w>, ReconcileError> {
+        match self.source {
+            TunnelSource::Default | TunnelSource::Previous(_) => {
+                default_tunnel(work, config, self.place).await
+            }
+            TunnelSource::Tunnel(key) => of_tunnel(work, key, self.tunnel),
+        }
+    }
+
+    /// Leaves out the other one of the usual and the interim Deployment, which have the same ownership label.
+    fn own(self, listed: Option<&[Value]>) -> Option<Vec<Value>> {
+        let is_own =
+            |deployment: &&Value| interim::is_interim(deployment) == (self.place == ConnectorPlace::Interim);
+        listed.map(|listed| listed.iter().filter(is_own).cloned().collect())
+    }
+}
+
+fn is_moving(work: &ReconcileContext<'_>) -> bool {
+    work.plan(|cx| cx.index.previous_defaults().next().is_some()) != Some(false)
+}
+
+/// See [`plan::routing::index::Index::connector_place`]. The Secret is read only while hosts move to a new default tunnel.
+async fn place(work: &ReconcileContext<'_>, source: &TunnelSource) -> Result<ConnectorPlace, ReconcileError> {
+    let running = match source {
+        TunnelSource::Default | TunnelSource::Previous(_) if is_moving(work) => {
+            ConnectorObjects::default_tunnel(work).running_tunnels().await?
+        }
+        _ => RunningTunnels::default(),
+    };
+    Ok(work.plan(|cx| cx.index.connector_place(source, &running)).unwrap_or(ConnectorPlace::Nowhere))
 }
 
 /// See [`plan::routing::index::Index::is_connector_spare`].
@@ -106,17 +160,14 @@ async fn is_spare(
 async fn stand_down(
     work: &ReconcileContext<'_>,
     config: &ConnectorConfig,
-    source: &TunnelSource,
-    tunnel: &str,
+    connector: Connector<'_>,
 ) -> Result<NextCheck, ReconcileError> {
+    let tunnel = connector.tunnel;
     health::forget(work, tunnel);
     // A GitOps tool may wait for a Gateway before it applies the routes that would start the connector.
     work.plan(|cx| cx.index.set_connector_available(tunnel, Some(true), cx.resources, cx.wakes));
-    let (location, parts, listed, _) = match source {
-        TunnelSource::Default => default_tunnel(work, config).await?,
-        TunnelSource::Tunnel(key) => of_tunnel(work, key, tunnel)?,
-    };
-    match stop(&location, &parts.standing(listed).await?) {
+    let (location, parts, listed, _) = connector.state(work, config).await?;
+    match stop(&location, &parts.standing(connector.own(listed.as_deref())).await?) {
         Decision::Done => {}
         Decision::Hold(hold) => return Err(ReconcileError::fault(hold.to_string())),
         Decision::Step(step) => parts.send(&step, None).await?,
@@ -129,24 +180,36 @@ async fn stand_down(
 async fn apply_steps(
     work: &ReconcileContext<'_>,
     config: &ConnectorConfig,
-    (source, tunnel): (&TunnelSource, &str),
+    connector: Connector<'_>,
     (token, hash): (Option<TunnelToken>, Lookup<TokenHash>),
     is_lagging: Option<bool>,
     observed: &mut Option<Observed>,
 ) -> Result<NextCheck, ReconcileError> {
+    let Connector { source, tunnel, place } = connector;
     let serves_routes = work.plan(|cx| cx.index.serves_routes(tunnel)) == Some(true);
     for _ in 0..STEPS_MAX {
-        let (location, parts, listed, about) = match source {
-            TunnelSource::Default => default_tunnel(work, config).await?,
-            TunnelSource::Tunnel(key) => of_tunnel(work, key, tunnel)?,
-        };
-        let settings = Settings { is_lagging, ..settings(config, location, serves_routes) };
-        let live = parts.standing(listed).await?;
+        let (location, parts, listed, about) = connector.state(work, config).await?;
+        let mut settings = Settings { is_lagging, ..settings(config, location, serves_routes) };
+        let live = parts.standing(connector.own(listed.as_deref())).await?;
+        let listed = listed.unwrap_or_default();
+        if place == ConnectorPlace::Interim {
+            interim::inherit(&mut settings, &listed);
+        }
         let Observed { live, about, .. } =
             observed.insert(Observed { location: settings.location.clone(), live, about });
         match decide(&settings, &hash, live, &health::contention(work, tunnel)) {
             Decision::Done => {
                 work.context.shared.lock().connectors.is_news(tunnel, None);
+                // With an unknown token, the usual Deployment may still have that of the previous tunnel.
+                if (source, place) == (&TunnelSource::Default, ConnectorPlace::Usual)
+                    && token.is_some()
+                    && let Some(removal) = interim::obsolete(&settings.location, &listed, config.pods)
+                    && !is_moving(work)
+                {
+                    // The token goes first, because only the Deployment shows that anything is left to remove.
+                    parts.set_interim_token(None).await?;
+                    parts.send(&Step::Remove(removal), None).await?;
+                }
                 return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift));
             }
             Decision::Hold(hold) => return Err(held(work, tunnel, &hold, about.clone())),
@@ -194,6 +257,7 @@ type ConnectorState<'w> = (Location, ConnectorObjects<'w>, Option<Vec<Value>>, E
 async fn default_tunnel<'w>(
     work: &'w ReconcileContext<'w>,
     config: &ConnectorConfig,
+    place: ConnectorPlace,
 ) -> Result<ConnectorState<'w>, ReconcileError> {
     let deployments = deployments(work).await?;
     if let Some(name) = predecessor(&deployments) {
@@ -210,8 +274,13 @@ async fn default_tunnel<'w>(
     });
     let about = found.and_then(|object| serde_json::from_value::<Resource>(object.clone()).ok());
     let about = about.map(|object| (connector_resource(Target::Deployment), object));
-    let location = Location::Flags { namespace: work.config.namespace.clone(), owner };
-    Ok((location, ConnectorObjects::default_tunnel(work), Some(deployments), about))
+    let namespace = work.config.namespace.clone();
+    let (location, objects) = if place == ConnectorPlace::Interim {
+        (Location::Interim { namespace, owner }, ConnectorObjects::interim(work))
+    } else {
+        (Location::Flags { namespace, owner }, ConnectorObjects::default_tunnel(work))
+    };
+    Ok((location, objects, Some(deployments), about))
 }
 
 fn of_tunnel<'w>(

@@ -14,13 +14,13 @@ use kube::core::PartialObjectMeta;
 use plan::Lookup;
 use plan::connector::{Apply, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
 use plan::limits::CONNECTOR_POLL_INTERVAL;
-use plan::routing::index::TunnelToken;
+use plan::routing::index::{RunningTunnels, TunnelToken};
 use plan::routing::reconcile::ReconcileError;
 use serde_json::{Value, json};
 
 use crate::cache::object::{Object, connector_resource};
 use crate::routing::context::ReconcileContext;
-use crate::routing::gather::with_kubernetes_timeout;
+use crate::routing::gather::{tunnel_of_token, with_kubernetes_timeout};
 use crate::state::connector::{ConnectorWatch, WatchScope};
 
 /// A client for one connector's Kubernetes objects.
@@ -29,6 +29,7 @@ pub(crate) struct ConnectorObjects<'w> {
     whose: WatchScope,
     namespace: String,
     secret: String,
+    token_key: &'static str,
     /// The name shared by all of its objects, or `None` for the default connector, whose Deployment is found by label.
     name: Option<String>,
 }
@@ -37,14 +38,26 @@ impl<'w> ConnectorObjects<'w> {
     /// The objects of the default tunnel's connector.
     pub(crate) fn default_tunnel(work: &'w ReconcileContext<'w>) -> Self {
         let (namespace, secret) = (work.config.namespace.clone(), key::SECRET.to_owned());
-        Self { work, whose: WatchScope::Flags, namespace, secret, name: None }
+        Self { work, whose: WatchScope::Flags, namespace, secret, token_key: key::TOKEN_KEY, name: None }
+    }
+
+    /// The objects of the interim connector of the default tunnel.
+    pub(crate) fn interim(work: &'w ReconcileContext<'w>) -> Self {
+        Self { token_key: key::INTERIM_TOKEN_KEY, ..Self::default_tunnel(work) }
     }
 
     /// The objects of a Tunnel's connector.
     pub(crate) fn of_tunnel(work: &'w ReconcileContext<'w>, tunnel: &Key) -> Self {
         let name = format!("{}{}", tunnel.name, key::SUFFIX);
         let namespace = tunnel.namespace.to_string();
-        Self { work, whose: WatchScope::Tunnels, namespace, secret: name.clone(), name: Some(name) }
+        Self {
+            work,
+            whose: WatchScope::Tunnels,
+            namespace,
+            secret: name.clone(),
+            token_key: key::TOKEN_KEY,
+            name: Some(name),
+        }
     }
 
     /// Reads the live objects. Uses the Deployments in `listed` if given, and otherwise gets the Deployment by name.
@@ -64,15 +77,34 @@ impl<'w> ConnectorObjects<'w> {
         Ok(found.map_or(Lookup::Missing, |found| Lookup::Found(json!(found))))
     }
 
-    /// Reads the Secret, and keeps only its metadata and a hash of the token.
-    async fn secret(&self) -> Result<Lookup<LiveSecret>, ReconcileError> {
+    async fn read_secret(&self) -> Result<Option<Secret>, ReconcileError> {
         let client = self.work.context.sender.kubernetes.clone();
         let api: Api<Secret> = Api::namespaced(client, &self.namespace);
-        let found =
-            with_kubernetes_timeout(self.work, "read the connector's Secret", api.get_opt(&self.secret))
-                .await?;
-        Ok(found.map_or(Lookup::Missing, |mut secret| {
-            let token = secret.data.as_mut().and_then(|data| data.remove(key::TOKEN_KEY));
+        with_kubernetes_timeout(self.work, "read the connector's Secret", api.get_opt(&self.secret)).await
+    }
+
+    /// Reads which tunnels the tokens in the Secret are for.
+    pub(crate) async fn running_tunnels(&self) -> Result<RunningTunnels, ReconcileError> {
+        let data = self.read_secret().await?.and_then(|secret| secret.data).unwrap_or_default();
+        let tunnel = |key: &str| tunnel_of_token(&String::from_utf8_lossy(&data.get(key)?.0));
+        Ok(RunningTunnels { usual: tunnel(key::TOKEN_KEY), interim: tunnel(key::INTERIM_TOKEN_KEY) })
+    }
+
+    /// Sets or removes the interim token. An apply would remove the usual token, which it lacks.
+    pub(crate) async fn set_interim_token(&self, token: Option<&TunnelToken>) -> Result<(), ReconcileError> {
+        if !self.work.context.sender.lease.may_send() {
+            return Err(ReconcileError::fault("this replica is no longer the leader"));
+        }
+        let token = token.map(|token| ByteString(token.0.clone().into_bytes()));
+        let patch = Patch::Merge(json!({ "data": { key::INTERIM_TOKEN_KEY: token } }));
+        let params = PatchParams { field_manager: Some(FIELD_MANAGER.to_owned()), ..PatchParams::default() };
+        self.patch(Target::Secret, &Key::new(&self.namespace, &self.secret), &params, &patch).await
+    }
+
+    /// Reads the Secret, and keeps only its metadata and a hash of the token.
+    async fn secret(&self) -> Result<Lookup<LiveSecret>, ReconcileError> {
+        Ok(self.read_secret().await?.map_or(Lookup::Missing, |mut secret| {
+            let token = secret.data.as_mut().and_then(|data| data.remove(self.token_key));
             let token =
                 token.and_then(|token| String::from_utf8(token.0).ok()).map(|token| TokenHash::of(&token));
             let object = json!({ "metadata": secret.metadata });
@@ -94,6 +126,9 @@ impl<'w> ConnectorObjects<'w> {
                 let params =
                     PatchParams { field_manager: Some(FIELD_MANAGER.to_owned()), ..PatchParams::default() };
                 self.patch(*target, key, &params, &patch).await
+            }
+            Step::Apply(Apply { target: Target::Secret, .. }) if self.token_key == key::INTERIM_TOKEN_KEY => {
+                self.set_interim_token(token).await
             }
             Step::Apply(Apply { target, key, object, token: slot, force, .. }) => {
                 let mut object = object.clone();

@@ -52,10 +52,9 @@ impl Index {
         }
         let need = self.need_without_request(id, labelled.first(), exists, cache);
         let Some(key) = self.memory.requests.requester(id) else { return need };
-        let may_serve_routes = self
-            .source_of(id)
-            .and_then(|source| self.of(source))
-            .is_some_and(|served| !served.was_never_ours());
+        let served = self.source_of(id).and_then(|source| self.of(source));
+        // A cloudflared in a tunnel that lacks its routes would take requests that it cannot answer.
+        let may_serve_routes = served.is_some_and(|served| !served.was_never_ours() || served.lacks_routes());
         match need {
             ConnectorNeed::Run(_) => need,
             // The Pods' settings depend on whether the tunnel will serve routes.
@@ -231,7 +230,7 @@ impl Index {
         match (self.memory.served.get_mut(source), source) {
             (Some(served), _) => Some(&mut served.token),
             (None, TunnelSource::Tunnel(key)) => self.memory.requests.token(key),
-            (None, TunnelSource::Default) => None,
+            (None, TunnelSource::Default | TunnelSource::Previous(_)) => None,
         }
     }
 }

@@ -10,7 +10,7 @@ use kinds::Key;
 use kinds::hooks::domain_name::is_below;
 
 use super::Index;
-use super::last_sync::{Declared, TunnelOwnership};
+use super::last_sync::{Declared, Leaving, TunnelOwnership};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
 use crate::dns::InactiveZone;
@@ -54,6 +54,17 @@ impl Index {
         }
     }
 
+    /// Leaves a tunnel alone because the routes lacked some of its hosts at the change counter `at`.
+    pub(crate) fn refuse_tunnel(&mut self, source: &TunnelSource, why: Notice, at: u64, wakes: &mut Wakes) {
+        self.set_ownership(source, TunnelOwnership::No(why), wakes);
+        if let Some(served) = self.memory.served.get_mut(source)
+            && served.refused_at < at
+        {
+            served.refused_at = at;
+            self.wake_routes([], wakes);
+        }
+    }
+
     /// Notes whether a zone has DNS records that prove ownership of a tunnel. The search ends with the first that has.
     pub(crate) fn searched(&mut self, source: &TunnelSource, zone: &str, has_proof: bool, wakes: &mut Wakes) {
         let Some(TunnelOwnership::Asked { zones, refusal }) =
@@ -85,6 +96,8 @@ impl Index {
         };
         let is_empty = served.rules.at >= Some(view.at)
             && served.rules.kept_hosts.is_empty()
+            // Rules that wait only for a zone's answer about a standby are about to be removed.
+            && !served.rules.leaving.values().any(|state| matches!(state, Leaving::Asked | Leaving::Free))
             && !self.may_have_stray_records(served)
             && served.account.as_ref().is_some_and(is_seen);
         !is_used && !view.left_for_other_controller.contains(source) && (served.was_never_ours() || is_empty)

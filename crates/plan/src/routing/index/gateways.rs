@@ -75,6 +75,17 @@ impl Index {
         self.set_gateway_api(if may_be_served { GatewayApi::Hidden } else { GatewayApi::Off }, wakes);
     }
 
+    /// Postpones all reconciles although Gateway API is off, until the Lease has told whether Gateways were served before.
+    pub const fn await_gateway_marker(&mut self) {
+        self.watched.gateway_api = GatewayApi::Unknown;
+    }
+
+    /// Whether routes are about to be released because their class no longer exists.
+    #[must_use]
+    pub fn has_lost_a_class(&self) -> bool {
+        self.view().is_some_and(|view| view.is_class_gone)
+    }
+
     /// Notes that all Namespaces are known. Routes are not served before, because a listener can select them by label.
     pub fn namespaces_listed(&mut self, wakes: &mut Wakes) {
         self.watched.has_namespaces = true;
@@ -127,6 +138,11 @@ impl Index {
         }
         if !self.watches(of) || !self.is_synced() {
             return;
+        }
+        if is_content {
+            // A route gets no finalizer before its tunnel is taken, so nothing below would queue that tunnel.
+            let waiting = self.memory.served.iter().filter(|(_, served)| served.lacks_routes());
+            waiting.for_each(|(source, _)| self.wake_rules_of(source, wakes));
         }
         let after = self.object(of.kind, key);
         let Effect { mut is_global, is_grant, hosts, retained, statuses } =

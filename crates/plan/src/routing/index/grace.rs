@@ -2,16 +2,18 @@
 //! successor.
 //!
 //! A finalizer keeps most of them in the cluster. The route of a published Gateway has none, so its last copy stays in memory.
+//! A host that only leaves its route loses its rules at once, and keeps its records for the same period.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use jiff::Timestamp;
+use kinds::json::items;
 use kinds::names::gateway::PUBLISH_THROUGH;
 use kinds::{Key, Resource};
 
-use super::Index;
-use super::last_sync::Grace;
+use super::last_sync::{Grace, UnnamedHost};
+use super::{Index, Memory};
 use crate::RouteKey;
 use crate::limits::ROUTE_OFFER_PERIOD;
 use crate::routing::model::{Moment, Role, RouteState, Wakes, Watched};
@@ -54,6 +56,13 @@ impl Index {
                 || gateways.peek().is_some() && gateways.all(|is_deleted| is_deleted)
         });
         lingering.map(|(from, key, _)| from.key(key.clone()))
+    }
+
+    /// Whether a route or one of its Gateways is being deleted.
+    pub(crate) fn is_deleted_with_parents(&self, route: &RouteKey) -> bool {
+        let is_deleting = |gateway: &Key| self.row(GATEWAY.kind, gateway).is_some_and(|row| row.is_deleting);
+        self.row(route.kind, &route.key())
+            .is_none_or(|row| row.is_deleting || row.parents.iter().any(is_deleting))
     }
 
     /// Copies a cached object to the topology. The routes of a Gateway see its deletion only after its grace period.
@@ -104,22 +113,57 @@ impl Index {
         None
     }
 
+    /// Takes the hosts of a zone that no route names, each with the ID of its tunnel, and returns those whose records stay for
+    /// now. They are offered to other writers if an uncached list has confirmed that no route names them.
+    pub(crate) fn keep_unnamed_hosts(
+        &mut self,
+        zone: &str,
+        hosts: BTreeMap<String, String>,
+        is_confirmed: bool,
+        now: Moment,
+    ) -> BTreeSet<String> {
+        let (grace, mut staying) = (self.settings.rename_grace, BTreeSet::new());
+        if grace.is_zero() || self.is_preview() {
+            return staying;
+        }
+        let Memory { records, past_grace, has_new_offer, .. } = &mut self.memory;
+        past_grace.retain(|_, ended| now < *ended + grace);
+        let unnamed = &mut records.entry(zone.to_owned()).or_default().unnamed;
+        unnamed.retain(|host, _| hosts.contains_key(host));
+        for (host, tunnel) in hosts {
+            let until = past_grace.remove(&host).unwrap_or(now + grace);
+            let entry =
+                unnamed.entry(host.clone()).or_insert(UnnamedHost { until, tunnel, is_offered: false });
+            let was_offered = std::mem::replace(&mut entry.is_offered, is_confirmed && now < entry.until);
+            *has_new_offer |= entry.is_offered && !was_offered;
+            if now < entry.until {
+                staying.insert(host);
+            }
+        }
+        staying
+    }
+
     /// Returns true once after a route has begun to offer its hosts.
     pub fn take_new_offer(&mut self) -> bool {
         std::mem::take(&mut self.memory.has_new_offer)
     }
 
-    /// The hosts that only routes at the end of their grace period ask for, each with the ID of its tunnel.
+    /// The hosts that have left their routes, or that only routes at the end of their grace period ask for, each with the ID of its tunnel.
     #[must_use]
     pub fn offered_hosts(&self) -> BTreeMap<String, String> {
         let is_offering = |key| {
             self.memory.reported.get(key).is_some_and(|reported| matches!(reported.grace, Grace::Offering(_)))
         };
-        if !self.memory.reported.values().any(|reported| matches!(reported.grace, Grace::Offering(_))) {
-            return BTreeMap::new();
+        let unnamed = self.memory.records.values().flat_map(|zone| &zone.unnamed);
+        let unnamed = unnamed.filter(|(_, host)| host.is_offered);
+        let mut offered =
+            BTreeMap::from_iter(unnamed.map(|(name, host)| (name.clone(), host.tunnel.clone())));
+        if offered.is_empty()
+            && !self.memory.reported.values().any(|reported| matches!(reported.grace, Grace::Offering(_)))
+        {
+            return offered;
         }
-        let view = self.view().unwrap_or_default();
-        let (mut offered, mut kept) = (BTreeMap::new(), Vec::new());
+        let (view, mut kept) = (self.view().unwrap_or_default(), Vec::new());
         for routed in view.exposed.iter().filter(|routed| routed.exposed.standing != RouteState::Going) {
             let (route, tunnel) =
                 (&routed.exposed, routed.source.as_ref().and_then(|source| self.of(source)?.ours()));
@@ -172,6 +216,9 @@ impl Index {
     fn last_copy_left(&mut self, key: &Key, now: Moment, wakes: &mut Wakes) -> Option<Duration> {
         let until = *self.memory.last_copies.get_mut(key)?.get_or_insert(now + self.settings.rename_grace);
         if until <= now {
+            let route = self.object(HTTP_ROUTE.kind, key).unwrap_or_default();
+            let hosts = items(&route.spec, "hostnames").iter().filter_map(|host| host.as_str());
+            self.memory.past_grace.extend(hosts.map(|host| (host.to_ascii_lowercase(), now)));
             self.remove(HTTP_ROUTE, key, None, wakes);
         }
         Some(until.saturating_sub(now))

@@ -144,6 +144,7 @@ impl Index {
         let Some(tunnel) = served.ours() else { return false };
         self.memory.records.iter().any(|(zone, seen)| {
             seen.postponed.iter().any(|departure| departure.from == tunnel.id)
+                || seen.unnamed.values().any(|host| host.tunnel == tunnel.id)
                 || self.may_land(zone) && seen.tunnels.contains(&tunnel.id)
                 || seen.may_inherit_a_write && served.is_inherited()
         })

@@ -272,6 +272,7 @@ impl Index {
             Some(TunnelSource::Default) => {
                 targets.extend(self.watched.default_tunnel.iter().cloned().map(Target::Tunnel))
             }
+            Some(TunnelSource::Previous(_)) => {}
             None => targets.extend(self.tunnel_of_held(route).map(Target::Tunnel)),
         }
         targets
@@ -282,6 +283,7 @@ impl Index {
         match self.previous_tunnel(&route.exposed, None)? {
             TunnelSource::Tunnel(key) => Some(key.clone()),
             TunnelSource::Default => self.watched.default_tunnel.first().cloned(),
+            TunnelSource::Previous(_) => None,
         }
     }
 

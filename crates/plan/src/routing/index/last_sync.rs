@@ -189,6 +189,10 @@ impl LastRulesSync {
 pub(crate) struct LastRecordsSync {
     /// The ID of the tunnel that each host points at, for the hosts whose routes name different tunnels.
     pub(crate) present_tunnels: BTreeMap<String, String>,
+    /// The names of the CNAMEs that point at a previous default tunnel, each with its ID. `None` until the zone has been read.
+    pub(crate) at_previous: Option<BTreeMap<String, String>>,
+    /// The hosts that no route names any more, and whose records have yet to be deleted.
+    pub(crate) unnamed: BTreeMap<String, UnnamedHost>,
     /// The number of hosts that this cluster serves although a peer with a higher priority holds them.
     pub(crate) on_standby: usize,
     /// The change counter up to which the records are in sync.
@@ -322,6 +326,17 @@ pub(crate) enum Grace {
     /// It ends soon, so a DNSRecord or a DNSPublisher that waits for one of its hosts may replace the records.
     Offering(Moment),
     Over,
+}
+
+/// A host that has left its route. Its grace period begins again after a restart.
+#[derive(Clone, Debug)]
+pub(crate) struct UnnamedHost {
+    /// When its records are deleted.
+    pub(crate) until: Moment,
+    /// The ID of the tunnel that its CNAME points at.
+    pub(crate) tunnel: String,
+    /// Whether a DNSRecord or a DNSPublisher may replace the records.
+    pub(crate) is_offered: bool,
 }
 
 /// The Events already published for a route, used to avoid duplicates.

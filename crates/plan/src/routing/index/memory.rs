@@ -46,6 +46,8 @@ pub struct Memory {
     /// The deleted routes of published Gateways that are still cached, each with the end of its grace period once that has
     /// begun. A restart ends that period early, so the host is withdrawn like that of any route that is missing.
     pub(super) last_copies: BTreeMap<Key, Option<Moment>>,
+    /// The hosts of such routes, each with the time at which that period ended. Without this, their records get a second one.
+    pub(super) past_grace: BTreeMap<String, Moment>,
     /// Whether a deleted route has just begun to offer its hosts. It offers them again when its new grace period ends.
     pub(super) has_new_offer: bool,
     /// The holders of hosts. Those that are routes are read from the Lease, which has room for `HOST_HOLDERS_MAX`. The

@@ -47,6 +47,8 @@ pub enum LiveState<T> {
 pub struct TunnelRoutes {
     /// The Tunnel resource, or `None` for the default tunnel.
     pub object: Option<Key>,
+    /// How the tunnel is configured.
+    pub source: TunnelSource,
     /// The tunnel. Its ID is a placeholder if it does not exist yet, and its name is empty if none was given.
     pub tunnel: TunnelName,
     /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
@@ -241,6 +243,7 @@ fn opened_in(
 fn object_and_place(source: &TunnelSource, index: &Index) -> (Option<Key>, Key) {
     match (source, &index.settings.config.flags) {
         (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
+        (TunnelSource::Previous(id), _) => (None, TunnelSource::place_of_previous(id)),
         (TunnelSource::Default, flags) => {
             (None, Key::new("", flags.as_ref().map(|flags| flags.name.clone()).unwrap_or_default()))
         }
@@ -313,6 +316,7 @@ impl TunnelRoutes {
         (
             Self {
                 object,
+                source: source.clone(),
                 tunnel,
                 deleted,
                 exposed,

@@ -173,6 +173,7 @@ impl Index {
         for one in served.take(if view.withdrawn.is_empty() { 0 } else { usize::MAX }) {
             one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
         }
+        self.keep_hosts_in_previous(&mut view);
         Some(view)
     }
 

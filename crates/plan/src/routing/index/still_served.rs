@@ -99,10 +99,17 @@ impl RoutingView {
         let mut notices = Vec::new();
         for route in self.kept_for_balancers(source) {
             for host in route.hosts.iter().flatten() {
-                let text = format!(
-                    "host {host:?} is also served through tunnel {tunnel:?}, because a LoadBalancer sends its requests there; \
-                     to finish a move, change the origin of its LoadBalancerPool, and check that both are Ready"
-                );
+                let text = match source {
+                    TunnelSource::Previous(_) if self.moving_by_themselves.contains(host) => continue,
+                    TunnelSource::Previous(_) => format!(
+                        "host {host:?} is also served through the previous default tunnel {tunnel:?}, because its DNS record or \
+                         a LoadBalancer sends its requests there; to finish the move, point that at the new tunnel"
+                    ),
+                    TunnelSource::Default | TunnelSource::Tunnel(_) => format!(
+                        "host {host:?} is also served through tunnel {tunnel:?}, because a LoadBalancer sends its requests there; \
+                         to finish a move, change the origin of its LoadBalancerPool, and check that both are Ready"
+                    ),
+                };
                 let notice =
                     Notice::of_source(Severity::Advisory, Reason::ObjectKept, Scope::host(host), text);
                 notices.push((route.route.key.clone(), notice));

@@ -27,12 +27,26 @@ pub enum TunnelSource {
     Default,
     /// A Tunnel resource that a class references.
     Tunnel(Key),
+    /// The tunnel with this ID, which was the default tunnel until the flag changed. Its hosts move to the new one.
+    Previous(String),
 }
+
+/// The namespace in the key of a previous default tunnel's unit. No Kubernetes namespace can have this name.
+const PREVIOUS: &str = "(previous)";
 
 impl TunnelSource {
     /// The source for the key of a [`Projection::Tunnel`] unit. Only the default tunnel's key has no namespace.
     pub(crate) fn at(place: &Key) -> Self {
-        if place.namespace.is_empty() { Self::Default } else { Self::Tunnel(place.clone()) }
+        match place.namespace.as_str() {
+            "" => Self::Default,
+            PREVIOUS => Self::Previous(place.name.to_string()),
+            _ => Self::Tunnel(place.clone()),
+        }
+    }
+
+    /// The key of a previous default tunnel's unit.
+    pub(super) fn place_of_previous(id: &str) -> Key {
+        Key::new(PREVIOUS, id)
     }
 }
 
@@ -54,6 +68,10 @@ pub(crate) struct ManagedTunnel {
     /// The IDs of deleted Cloudflare tunnels with the same name.
     pub(crate) deleted_tunnels: BTreeSet<String>,
     pub(crate) taken: TunnelOwnership,
+    /// The change counter when the routes were last found to lack hosts of the tunnel.
+    pub(super) refused_at: u64,
+    /// The IDs of the other clusters that have used the tunnel while kflare waited for it, including forgotten ones.
+    pub(crate) other_users: BTreeSet<String>,
     /// The change counter when kflare took ownership. Earlier record reconciles did not include this tunnel's hosts.
     pub(crate) since: u64,
     pub(crate) rules: LastRulesSync,
@@ -108,6 +126,16 @@ impl ManagedTunnel {
         }
     }
 
+    /// Whether kflare leaves the tunnel alone because it has hosts that no route names.
+    pub(crate) const fn lacks_routes(&self) -> bool {
+        matches!(self.taken, TunnelOwnership::No(Notice::TunnelInUse { .. }))
+    }
+
+    /// Whether that was decided before the change `since`, which may have added the routes.
+    pub(crate) const fn may_have_got_routes(&self, since: u64) -> bool {
+        self.lacks_routes() && self.refused_at < since
+    }
+
     /// Whether routing has no rules or records to clean up here, because it does not own the
     /// tunnel.
     pub(crate) fn was_never_ours(&self) -> bool {
@@ -123,6 +151,7 @@ impl ManagedTunnel {
         let owned = tunnel.as_ref().and_then(|tunnel| OwnedTunnel::recorded(recorded, &tunnel.id));
         self.taken = owned.map_or(TunnelOwnership::Unknown, TunnelOwnership::Yes);
         (self.token, self.rules) = (None, LastRulesSync::default());
+        self.other_users.clear();
         self.tunnel = tunnel;
     }
 
@@ -209,6 +238,7 @@ impl Index {
             self.memory.requests.refresh(&self.watched.default_tunnel, cache, wakes);
         }
         let before = self.memory.served.len();
+        served.extend(self.previous_without_resource(&served));
         self.memory.served.retain(|source, _| served.contains(source));
         let is_news = before != self.memory.served.len()
             || self.watched.leads.as_ref() != Some(&leads)
@@ -261,6 +291,10 @@ impl Index {
             served.replace(None, None);
         }
         (served.account, served.failure) = (account, failure);
+        if served.tunnel.is_none() {
+            // The default tunnel's reconcile finds them again if they are in its account.
+            self.memory.served.retain(|source, _| !matches!(source, TunnelSource::Previous(_)));
+        }
         BTreeSet::from([TunnelSource::Default])
     }
 
@@ -313,6 +347,9 @@ impl Index {
                 Lookup::Found(format!("{ANY_ROUTES} use Tunnel {key}, which an {CLASS} references"))
             }
             (Some(TunnelSource::Default), Some(flags)) => default_tunnel(&flags.name),
+            (Some(TunnelSource::Previous(_)), _) => {
+                Lookup::Found(format!("{ANY_ROUTES} are still moving from it to the new default tunnel"))
+            }
             (None, Some(flags)) if self.is_claimed_by_name(tunnel, &flags.name, cache) => {
                 default_tunnel(&flags.name)
             }
@@ -350,6 +387,7 @@ impl Index {
     pub(crate) fn wake_tunnel(&self, source: &TunnelSource, wakes: &mut Wakes) {
         let place = match (source, &self.settings.config.flags) {
             (TunnelSource::Tunnel(key), _) => key.clone(),
+            (TunnelSource::Previous(id), _) => TunnelSource::place_of_previous(id),
             (TunnelSource::Default, Some(flags)) => Key::new("", flags.name.clone()),
             (TunnelSource::Default, None) => return,
         };
@@ -359,7 +397,7 @@ impl Index {
     /// Queues the reconcile that recreates a tunnel which is missing in Cloudflare.
     pub fn tunnel_is_missing(&self, source: &TunnelSource, wakes: &mut Wakes) {
         match source {
-            TunnelSource::Default => self.wake_tunnel(source, wakes),
+            TunnelSource::Default | TunnelSource::Previous(_) => self.wake_tunnel(source, wakes),
             TunnelSource::Tunnel(key) => wakes.push(MemberId { kind: PARAMETERS_KIND, key: key.clone() }),
         }
     }
@@ -370,10 +408,10 @@ impl Index {
             source,
             self.settings.config.flags.as_ref().map(|flags| &flags.access),
         ) {
-            (TunnelSource::Default, Some(DefaultTunnelAccess::Account(name))) => {
+            (TunnelSource::Default | TunnelSource::Previous(_), Some(DefaultTunnelAccess::Account(name))) => {
                 account.key == Key::new("", name.clone())
             }
-            (TunnelSource::Default, _) => false,
+            (TunnelSource::Default | TunnelSource::Previous(_), _) => false,
             (TunnelSource::Tunnel(key), _) => {
                 let tunnel = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
                 cache.references(&tunnel).contains(&(account.kind, account.key.clone()))

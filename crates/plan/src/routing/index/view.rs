@@ -73,8 +73,10 @@ pub struct RoutingView {
     pub(crate) foreign_hosts: BTreeMap<String, String>,
     /// The hosts whose holder, which is no route, permits a route.
     pub(crate) permitted_hosts: BTreeSet<String>,
-    /// The hosts whose requests a LoadBalancer may send to each tunnel.
+    /// The hosts whose requests a LoadBalancer may send to each tunnel, or a CNAME to a previous default tunnel.
     pub(crate) balanced: BTreeMap<TunnelSource, BTreeSet<String>>,
+    /// Those of them that will leave a previous default tunnel without the user, as far as is known.
+    pub(super) moving_by_themselves: BTreeSet<String>,
     /// The content of a CNAME to each tunnel.
     pub(crate) addresses: BTreeMap<TunnelSource, String>,
     /// Whether a released route references a class that does not exist.
@@ -89,6 +91,15 @@ impl RoutingView {
     pub(crate) fn hosts(&self) -> BTreeSet<&str> {
         let exposed = self.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
         exposed.chain(self.released.values()).flatten().map(String::as_str).collect()
+    }
+
+    /// The hosts of the routes that may be meant for a tunnel. A route that waits for it is held on its previous one.
+    pub(crate) fn hosts_for(&self, source: &TunnelSource) -> BTreeSet<&str> {
+        let may_be_for_it = |route: &&Routed| {
+            route.exposed.is_held() || route.source.as_ref().is_none_or(|its| its == source)
+        };
+        let named = self.exposed.iter().filter(may_be_for_it).flat_map(|route| route.exposed.named_hosts());
+        named.chain(self.released.values().flatten().map(String::as_str)).collect()
     }
 
     /// The hosts that routes want DNS records for, each with the oldest route that names it.

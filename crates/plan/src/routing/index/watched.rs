@@ -19,7 +19,7 @@ pub enum GatewayApi {
     Unknown,
     /// They cannot, and no Gateway is served.
     Off,
-    /// They cannot, but Gateways may be served. Rules that no other route accounts for are kept.
+    /// They cannot, or Gateway API was turned off, but Gateways may be served. Rules that no other route accounts for are kept.
     Hidden,
     /// They have been listed.
     On,

@@ -83,7 +83,7 @@ impl Notice {
             | Self::LookupFailed(_)
             | Self::DefaultConflict { .. }
             | Self::ForeignRules(_)
-            | Self::TunnelInUse(_)
+            | Self::TunnelInUse { .. }
             | Self::TunnelOfOwner { .. }
             | Self::Kept(_)
             | Self::RulesOverwritten

@@ -194,11 +194,17 @@ pub enum Notice {
         "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no {ANY_ROUTE} declares, in every tunnel for {ANY_ROUTES}"
     )]
     ForeignRules(String),
-    /// The tunnel has rules for hosts that no route here names, and a connector is serving them.
+    /// The tunnel has hosts that no route here names, so it may be another cluster's.
     #[error(
-        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {ANY_ROUTE} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
+        "cannot configure the tunnel: it has hosts that no {ANY_ROUTE} here names ({hosts}), which another cluster may serve; give this cluster its own tunnel name, add the missing routes, or set --adopt-tunnel-configuration, which can take those hosts offline{}",
+        .forget.as_ref().map(|forget| format!("; {forget}")).unwrap_or_default()
     )]
-    TunnelInUse(String),
+    TunnelInUse {
+        /// The missing hosts.
+        hosts: String,
+        /// How to forget the cluster that the registry lists for the tunnel, if it lists one.
+        forget: Option<String>,
+    },
     /// A cluster of another owner holds the tunnel.
     #[error(
         "cannot configure the tunnel: {other} holds it; give each owner its own tunnel name, or, {forget}"
@@ -315,7 +321,7 @@ pub enum Notice {
     ZoneInactive(InactiveZone),
     /// This host moves to a tunnel that cannot serve it yet.
     #[error(
-        "host {0:?} stays on its previous tunnel, where it is still served, until a cloudflared connects to the new one; start cloudflared, or change the class back"
+        "host {0:?} stays on its previous tunnel, where it is still served, until a cloudflared connects to the new one; start cloudflared, or change the class or the tunnel name back"
     )]
     MoveWaits(String),
     /// The route was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
@@ -398,7 +404,7 @@ impl Notice {
             | Self::RecordOfOtherNamespace { .. }
             | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
             Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
-            Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {
+            Self::ForeignRules(_) | Self::TunnelInUse { .. } | Self::RulesOverwritten => {
                 Reason::TunnelConfigurationConflict
             }
             Self::TunnelOfOwner { .. } => Reason::OwnerConflict,

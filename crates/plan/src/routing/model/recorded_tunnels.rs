@@ -50,6 +50,25 @@ fn parse(value: &Value) -> Option<(&str, &str)> {
     value.as_str()?.rsplit_once('=')
 }
 
+/// The name that was asked for when the default tunnel with this ID was taken. An older release did not record it.
+pub(crate) fn name_of_taken<'l>(annotations: &'l Value, id: &str) -> Option<&'l str> {
+    let (name, recorded) = parse(&annotations[names::DEFAULT_TUNNEL])?;
+    (recorded == id).then_some(name)
+}
+
+/// The key of the annotation for a previous default tunnel.
+pub(crate) fn previous_annotation(id: &str) -> String {
+    format!("{}{id}", names::PREVIOUS_TUNNEL_PREFIX)
+}
+
+/// The names and IDs of the previous default tunnels.
+pub(crate) fn previous(annotations: &Value) -> impl Iterator<Item = (&str, &str)> {
+    annotations.as_object().into_iter().flatten().filter_map(|(key, value)| {
+        let (name, id) = parse(value)?;
+        (*key == previous_annotation(id)).then_some((name, id))
+    })
+}
+
 /// The key of the annotation for a Gateway's tunnel. Its namespace and name can be too long for a key.
 pub(crate) fn gateway_annotation(gateway: &Key) -> String {
     format!("{RETAINED_TUNNEL_PREFIX}{}", short_hash([gateway.to_string().as_bytes()]))

@@ -186,7 +186,15 @@ impl Conditions {
         };
         let tunnel = |selection| match &self.not_created {
             Some(error) => (None, Progress::Blocked(error.notice())),
-            None => readiness(index, selection),
+            None => match readiness(index, selection) {
+                // A GitOps tool may wait for a Gateway before it applies the routes that the tunnel is waiting for.
+                (_, Progress::Blocked(Notice::TunnelInUse { .. }))
+                    if from.route.role == Role::Parent && index.children(object.key()).next().is_none() =>
+                {
+                    (None, Progress::Done)
+                }
+                readiness => readiness,
+            },
         };
         let mut report = index.with_inputs(index.row(key.kind, &key.key()).into_iter(), |inputs| {
             let results =
@@ -292,7 +300,11 @@ fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Pro
     let mut notices = index.notices(view, served, &one.exposed, since);
     notices.extend(index.not_removed(&hosts));
     notices.extend(index.memory.rival.clone().map(Notice::Rival));
-    notices.extend(served.filter(|served| served.ours().is_none()).and_then(obstacle));
+    notices.extend(
+        served
+            .filter(|served| served.ours().is_none() && !served.may_have_got_routes(since))
+            .and_then(obstacle),
+    );
     let is_written = one.exposed.standing == RouteState::Served
         && served
             .is_some_and(|served| served.rules.at >= Some(since) && index.has_records(served, &hosts, since));

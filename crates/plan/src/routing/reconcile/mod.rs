@@ -7,7 +7,7 @@
 //!
 //! | Unit | One per | Module | Job |
 //! |---|---|---|---|
-//! | `Tunnel` | tunnel | `tunnel` | Finds or creates the default tunnel; releases unused Tunnels |
+//! | `Tunnel` | tunnel | `tunnel`, `previous_tunnels` | Finds or creates the default tunnel; releases unused tunnels |
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
@@ -26,6 +26,7 @@ mod gateway_tunnel;
 mod marker;
 mod observed;
 mod peer_tunnels;
+mod previous_tunnels;
 mod progress;
 mod records;
 mod registration;

@@ -158,6 +158,9 @@ impl Index {
         one: &Exposed,
         since: u64,
     ) -> Vec<Notice> {
+        if served.may_have_got_routes(since) {
+            return Vec::new();
+        }
         if let Some(notice) = served.blocking_notice() {
             return vec![notice];
         }

@@ -27,8 +27,15 @@ const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configurati
 
 /// Returns a tunnel that kflare has refused to take, with its account. Another cluster's tunnel has nothing of this cluster.
 fn refused(served: &ManagedTunnel) -> Option<(&TunnelName, &String)> {
-    let is_refused = matches!(&served.taken, TunnelOwnership::No(why) if !matches!(why, Notice::TunnelOfOwner { .. } | Notice::OfSource(_, Reason::Standby, ..)));
-    served.tunnel.as_ref().zip(served.account.as_ref()).filter(|_| is_refused)
+    match &served.taken {
+        TunnelOwnership::No(
+            Notice::TunnelOfOwner { .. }
+            | Notice::TunnelInUse { forget: Some(_), .. }
+            | Notice::OfSource(_, Reason::Standby, ..),
+        ) => None,
+        TunnelOwnership::No(_) => served.tunnel.as_ref().zip(served.account.as_ref()),
+        _ => None,
+    }
 }
 
 /// Returns the reason why the finalizer must stay, if there is one. `view` holds only this route.

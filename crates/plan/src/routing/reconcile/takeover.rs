@@ -2,9 +2,15 @@
 //!
 //! The record is the annotation `kflare.dev/tunnel-taken`, which holds the tunnel's ID. It is on kflare's Lease for the
 //! default tunnel, and otherwise on the Tunnel. Only that annotation yields the [`OwnedTunnel`] that a write needs.
+//!
+//! Nothing in a tunnel says which cluster wrote its rules. A tunnel with hosts is therefore taken only by a cluster that can
+//! serve them: its routes name all of them, or name one while no cloudflared is connected, as after the loss of a cluster.
+
+use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use kinds::Key;
+use kinds::listing::abridged;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use kinds::names::{DEFAULT_TUNNEL, TUNNEL_TAKEN};
 use serde_json::Value;
@@ -12,12 +18,15 @@ use serde_json::Value;
 use super::step::{Flow, end, send};
 use super::unit::UnitContext;
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, acts};
+use crate::limits::NAMES_SHOWN;
 use crate::model::holder;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::notice::Notice;
-use crate::routing::model::recorded_tunnels;
+use crate::routing::model::{NOT_FOUND, recorded_tunnels};
+use crate::routing::tunnel::dot_segments::is_guard;
+use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::summary;
 use crate::{Act, Lookup, NextCheck, Request};
 
@@ -47,11 +56,23 @@ pub(super) fn yield_to_resource(
     Ok(())
 }
 
-/// Returns the proof that kflare owns the tunnel. Otherwise takes the tunnel if its `rules` are only a catch-all rule,
-/// adoption is enabled, STRRL's connector in this cluster runs it, or the registry or its DNS records show that routes
-/// used it.
+/// Which clusters' routes have used a tunnel that this cluster has not taken, according to the ownership registry.
+pub(crate) enum Users {
+    /// None that this cluster trusts, or there is no registry.
+    Unknown,
+    /// This cluster's own, so only the annotation was lost.
+    ThisCluster,
+    /// Those of a cluster that was forgotten while this one waited for the tunnel.
+    Forgotten,
+    /// Those of a peer, or of the owner that the tunnel is taken from. The text says how to forget that cluster.
+    Other(String),
+}
+
+/// Returns the proof that kflare owns the tunnel. Otherwise takes the tunnel if adoption is enabled, STRRL's connector in this
+/// cluster runs it, or its `rules` are only a catch-all rule. Any other tunnel needs routes for its hosts, and the registry or
+/// its DNS records must show that routes used it.
 pub(super) fn owned(
-    (source, id, is_registered): (&TunnelSource, &str, bool),
+    (source, id, users): (&TunnelSource, &str, Users),
     rules: &[Value],
     view: &RoutingView,
     seen: &Answers,
@@ -63,33 +84,39 @@ pub(super) fn owned(
     if let TunnelOwnership::Yes(owned) = &served.taken {
         return Ok(owned.clone());
     }
+    if matches!(source, TunnelSource::Previous(_)) {
+        // Something else has had it in the meantime, so it is about to be released.
+        return end(NextCheck::Wait);
+    }
     let is_specific = |rule: &&Value| text(rule, "hostname").or(text(rule, "path")).is_some();
     let foreign: Vec<&Value> = rules.iter().filter(is_specific).collect();
     let is_strrl = |tunnel: &Value| tunnel.as_str().is_some_and(|tunnel| tunnel.eq_ignore_ascii_case(id));
     // A catch-all rule can be all that another cluster has, such as its own ingress controller behind a default backend.
     let is_declared = |service: &str| view.exposed.iter().any(|one| one.exposed.has_default_backend(service));
-    let is_in_use = |rule: &&Value| {
-        text(rule, "service").is_some_and(|one| !one.starts_with("http_status:") && !is_declared(one))
-    };
-    let last = rules.last().filter(|_| foreign.is_empty()).filter(is_in_use);
-    if foreign.is_empty() && last.is_none()
+    let is_in_use = |service: &&str| !service.starts_with("http_status:") && !is_declared(service);
+    let last = if foreign.is_empty() { rules.last() } else { None };
+    let default_backend = last.and_then(|rule| text(rule, "service")).filter(is_in_use);
+    if foreign.is_empty() && default_backend.is_none()
         || cx.index.settings.config.adopts_configuration
-        || is_registered
+        || matches!(users, Users::ThisCluster | Users::Forgotten)
         || *source == TunnelSource::Default && is_strrl(seen.cluster(ClusterQuery::StrrlTunnel)?)
     {
         return send(record(source, Some(id), seen, cx)?);
     }
-    // A ownership TXT record does not say which cluster wrote it, so it is not enough while another one may be serving.
-    let named = view.hosts();
-    let is_unnamed = |rule: &&Value| text(rule, "hostname").is_some_and(|host| !named.contains(host));
-    let unnamed: Vec<&Value> = foreign.iter().copied().filter(is_unnamed).chain(last).collect();
+    let (hosts, named) = (hosts_of(rules), view.hosts_for(source));
+    let mut missing = Vec::from_iter(hosts.iter().filter(|host| !named.contains(host.as_str())).cloned());
+    let names_none = !hosts.is_empty() && missing.len() == hosts.len();
+    missing.extend(default_backend.map(|service| format!("* -> {service}")));
+    let forget = if let Users::Other(forget) = users { Some(forget) } else { None };
+    if names_none || !missing.is_empty() && is_connected(source, id, seen)? {
+        let hosts = abridged(missing.into_iter(), NAMES_SHOWN, ", ");
+        cx.index.refuse_tunnel(source, Notice::TunnelInUse { hosts, forget }, view.at, cx.wakes);
+        return end(NextCheck::Wait);
+    }
     let refusal = Notice::ForeignRules(summary(&foreign));
     let zones = served.account.as_ref().and_then(|account| cx.index.memory.zones.get(account));
     let now = match (&served.taken, zones) {
-        _ if !unnamed.is_empty() && is_connected(source, id, seen)? => {
-            TunnelOwnership::No(Notice::TunnelInUse(summary(&unnamed)))
-        }
-        _ if foreign.is_empty() => return send(record(source, Some(id), seen, cx)?),
+        _ if foreign.is_empty() || forget.is_some() => return send(record(source, Some(id), seen, cx)?),
         (TunnelOwnership::Proven, _) => return send(record(source, Some(id), seen, cx)?),
         (TunnelOwnership::Asked { .. }, _) | (_, None) => return end(NextCheck::Wait),
         (TunnelOwnership::No(before), _) if *before == refusal && seen.class != Class::Drift => {
@@ -103,6 +130,13 @@ pub(super) fn owned(
     };
     cx.index.set_ownership(source, now, cx.wakes);
     end(NextCheck::Wait)
+}
+
+/// The hosts that a tunnel serves. A rule that only keeps requests from a wildcard serves none.
+fn hosts_of(rules: &[Value]) -> BTreeSet<String> {
+    let serving =
+        rules.iter().map(LiveRule::read).filter(|rule| rule.service != NOT_FOUND && !is_guard(rule));
+    serving.filter_map(|rule| rule.host).map(str::to_ascii_lowercase).collect()
 }
 
 fn text<'r>(rule: &'r Value, field: &str) -> Option<&'r str> {
@@ -119,7 +153,11 @@ pub(super) fn is_connected(source: &TunnelSource, id: &str, seen: &Answers) -> F
 
 /// The tunnel ID in the ownership annotation of `source`, if there is one.
 pub(super) fn recorded(source: &TunnelSource, seen: &Answers, cx: &UnitContext<'_>) -> Flow<Option<String>> {
-    annotation(source, TUNNEL_TAKEN, seen, cx)
+    match source {
+        // Its key in the index comes from the Lease.
+        TunnelSource::Previous(id) => Ok(Some(id.clone())),
+        TunnelSource::Default | TunnelSource::Tunnel(_) => annotation(source, TUNNEL_TAKEN, seen, cx),
+    }
 }
 
 /// The write that sets the ownership annotation of `source` to this tunnel ID, or removes it.
@@ -129,12 +167,24 @@ pub(super) fn record(
     seen: &Answers,
     cx: &UnitContext<'_>,
 ) -> Flow<Act> {
+    if let (TunnelSource::Previous(previous), None) = (source, id) {
+        return annotate(source, (&recorded_tunnels::previous_annotation(previous), None), seen, cx);
+    }
     let mut act = annotate(source, (TUNNEL_TAKEN, id), seen, cx)?;
     let Request::Kubernetes(patch) = &mut act.request else { return Ok(act) };
     // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
     if let (TunnelSource::Default, Some(flags)) = (source, &cx.index.settings.config.flags) {
         let value = id.map(|id| recorded_tunnels::value(&flags.name, id));
-        patch.body["metadata"]["annotations"][DEFAULT_TUNNEL] = value.into();
+        let annotations = &mut patch.body["metadata"]["annotations"];
+        annotations[DEFAULT_TUNNEL] = value.into();
+        // So are the tunnels that it replaces, of which the Lease would otherwise lose track.
+        for (_, recorded) in recorded_tunnels::previous(seen.cluster(ClusterQuery::Lease)?) {
+            annotations[recorded_tunnels::previous_annotation(recorded)] = Value::Null;
+        }
+        for tunnel in cx.index.previous_defaults() {
+            let value = recorded_tunnels::value(&tunnel.name, &tunnel.id);
+            annotations[recorded_tunnels::previous_annotation(&tunnel.id)] = value.into();
+        }
     }
     Ok(act)
 }

@@ -2,7 +2,7 @@
 //!
 //! The default tunnel is found by the ID on the Lease, or else by name, or created here. A Tunnel resource is created by its
 //! own reconcile, so this module only starts using it, and releases it once no class references it and its rules and
-//! records are removed.
+//! records are removed. So it does with a previous default tunnel.
 
 use std::collections::BTreeSet;
 
@@ -11,12 +11,12 @@ use kinds::Key;
 use kinds::names::routing::PARAMETERS_KIND;
 use serde_json::Value;
 
+use super::previous_tunnels::{self, is_tunnel_id};
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, takeover};
 use crate::dns::{ZoneInfo, parse_records};
 use crate::limits::{POLL_INTERVAL_MAX, READS_MAY_LAG};
-use crate::model::is_id_of;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::dns::proves_ownership;
 use crate::routing::index::TunnelSource;
@@ -38,12 +38,17 @@ impl Unit for Tunnel {
         cx.wait_for_predecessor(seen)?;
         match &self.source {
             TunnelSource::Tunnel(key) => self.resource(key, seen, cx),
+            TunnelSource::Previous(_) => self.previous(seen, cx),
             TunnelSource::Default if cx.index.is_unsaid() => Ok(NextCheck::Forget),
             TunnelSource::Default => self.default_tunnel(seen, cx),
         }
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        if let (TunnelSource::Previous(_), Outcome::Done(_)) = (&self.source, &outcome) {
+            cx.index.release_previous(&self.source, cx.wakes);
+            return end(NextCheck::Forget);
+        }
         if self.source != TunnelSource::Default || self.after_recording.is_some() {
             // The changed annotation queues a Tunnel again if there is more to do.
             return match outcome {
@@ -114,7 +119,8 @@ impl Tunnel {
                 unusable = None;
             }
         }
-        let recorded = takeover::recorded(source, seen, cx)?;
+        let previous = previous_tunnels::find(&tunnel, seen, cx)?;
+        let recorded = previous_tunnels::recorded_for(&id, seen, cx)?;
         let Some(served) = cx.index.memory.served.get_mut(source) else { return Ok(NextCheck::Forget) };
         served.deleted_tunnels = deleted;
         if let Some(why) = unusable {
@@ -130,6 +136,9 @@ impl Tunnel {
             cx.effects.new_tunnel = Some(present_name.clone());
             cx.index.wake_retaining_tunnels(cx.wakes);
         }
+        for tunnel in previous {
+            cx.index.add_previous(tunnel, cx.wakes);
+        }
         self.report_rename((present_name != name.as_str()).then(|| rename_warning(name, &present_name)), cx);
         // A Tunnel resource may refer to the same tunnel.
         cx.index.survey(cx.resources, cx.wakes);
@@ -144,7 +153,7 @@ impl Tunnel {
         if is_recorded || recorded.as_ref() != Some(&id) || cx.index.is_preview() {
             return Ok(next);
         }
-        // An older release took the tunnel, or the flags have followed its rename.
+        // An older release took the tunnel, or the flags have followed its rename or returned to it.
         self.after_recording = Some(next);
         send(takeover::record(source, Some(&id), seen, cx)?)
     }
@@ -180,6 +189,22 @@ impl Tunnel {
         }
         if let Some(predicted) = &mut cx.index.memory.predicted {
             predicted.left.extend(tunnel.map(|tunnel| (key.clone(), tunnel)));
+        }
+        send(takeover::record(&self.source, None, seen, cx)?)
+    }
+
+    /// Releases a previous default tunnel once the new one is taken, and all hosts have left.
+    fn previous(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
+        let (Some(served), Some(view)) = (cx.index.of(&self.source), cx.index.view()) else {
+            return Ok(NextCheck::Forget);
+        };
+        if served.rules.at < Some(view.at) {
+            self.wake_dependents(cx);
+        }
+        let has_successor = cx.index.of(&TunnelSource::Default).is_some_and(|served| served.ours().is_some());
+        // A preview shows the rules that the tunnel loses, so it must not forget the tunnel.
+        if !has_successor || cx.index.is_preview() || !cx.index.is_unused_and_empty(&self.source, &view) {
+            return Ok(NextCheck::Wait);
         }
         send(takeover::record(&self.source, None, seen, cx)?)
     }
@@ -250,11 +275,6 @@ fn find_default(
     // STRRL's ingress controller can create several tunnels with one name.
     let rank = |tunnel: &LiveTunnel| (tunnel.unusable.is_some(), Some(&*tunnel.id) != recorded_id);
     Ok((live.into_iter().min_by_key(rank), deleted))
-}
-
-/// A user may have edited the Lease, and other text could address another endpoint.
-fn is_tunnel_id(text: &str) -> bool {
-    kinds::kind(PARAMETERS_KIND).is_some_and(|kind| is_id_of(kind, text))
 }
 
 /// Whether a host's ownership record calls the tunnel with this ID `name`. If the Lease has no name, only that tells a tunnel

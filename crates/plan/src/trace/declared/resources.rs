@@ -272,7 +272,7 @@ fn balancer(
 /// problem is left out, because that may be a missing rule.
 pub(super) fn tunnel_origins(facts: &Facts, all: &Resources<'_>) -> Vec<(TunnelSource, String)> {
     let has_routes = |tunnel: &TunnelSource| match tunnel {
-        TunnelSource::Default => true,
+        TunnelSource::Default | TunnelSource::Previous(_) => true,
         TunnelSource::Tunnel(key) => {
             let resource = all.find(PARAMETERS_KIND, &Reference::Resource(key.clone()));
             resource.is_some_and(

@@ -137,6 +137,8 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
     add_notices(facts, view.apart.iter().map(|(route, notice)| (route, notice)));
     view.exposed.sort_by(|a, b| a.exposed.route.cmp(&b.exposed.route));
     for Routed { source, exposed } in &mut view.exposed {
+        // The commands know only the default tunnel that the flags name, and all traces must agree.
+        source.take_if(|source| matches!(source, TunnelSource::Previous(_)));
         let of_class = view.class_tunnels.get(&exposed.route.key).cloned();
         let tunnel = source.get_or_insert(of_class.map_or(TunnelSource::Default, TunnelSource::Tunnel));
         if exposed.restrictions.is_some() {

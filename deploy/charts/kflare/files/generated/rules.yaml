@@ -146,6 +146,11 @@ ingressNamespace:
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [create, list, patch, watch]
+# Delete the second cloudflared Deployment, which runs only while hosts move to a new default tunnel
+- apiGroups: [apps]
+  resources: [deployments]
+  resourceNames: [controlled-cloudflared-connector-interim]
+  verbs: [delete]
 # Read and apply the Secret that holds the default tunnel's token, and watch its metadata
 - apiGroups: [""]
   resources: [secrets]

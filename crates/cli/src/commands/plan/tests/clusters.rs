@@ -64,6 +64,55 @@ fn a_renamed_default_tunnel_is_kept_with_a_warning() {
     });
 }
 
+/// Returns the text of a plan for the manifests of the scenarios.
+async fn plan_text(world: &World, manifests: &str) -> String {
+    let findings = ask(world, Ask::apply(manifests)).await.unwrap();
+    text::render(&findings, Style { colour: false, verbose: true, columns: None })
+}
+
+const WEB: &str = include_str!("../../../../../../scenarios/ingress/web.yaml");
+
+#[test]
+fn a_tunnel_with_other_hosts_is_refused_until_the_manifests_name_them() {
+    beside_serving_cluster("cluster staging\napply class.yaml\nadvance 1m\ncrash", async |world| {
+        let text = plan_text(world, &WEB.replace("web.example.com", "staging.example.com")).await;
+        assert!(text.contains("TunnelConfigurationConflict") && text.contains("(web.example.com)"), "{text}");
+        assert!(text.contains("kflare clusters forget main-") && text.contains("not applied"), "{text}");
+        let text = plan_text(world, WEB).await;
+        assert!(!text.contains("TunnelConfigurationConflict"), "{text}");
+    });
+}
+
+#[test]
+fn hosts_follow_a_changed_tunnel_name_unless_that_tunnel_has_others() {
+    let steps =
+        "cluster staging tunnel=staging\napply class.yaml ../clusters/other_host.yaml\nadvance 1m\ncrash";
+    let manifests = include_str!("../../../../../../scenarios/clusters/other_host.yaml");
+    with_runner(steps, async |runner| {
+        perform(runner, "cluster staging tunnel=new").await;
+        let text = plan_text(&runner.world, manifests).await;
+        assert!(text.contains("Rules of tunnel new") && text.contains("Rules of tunnel staging"), "{text}");
+        assert!(!text.contains("Conflict") && !text.contains("does not settle"), "{text}");
+        println!("{text}");
+        perform(runner, "cluster staging tunnel=edge").await;
+        let text = plan_text(&runner.world, manifests).await;
+        assert!(text.contains("TunnelConfigurationConflict") && text.contains("(web.example.com)"), "{text}");
+        println!("{text}");
+    });
+}
+
+#[test]
+fn the_rules_of_gateways_stay_while_gateway_api_is_off() {
+    let steps = "apply ../gateway/base.yaml ../gateway/native.yaml
+        patch httproute/web {\"spec\": {\"hostnames\": [\"docs.example.com\"]}}
+        advance 2m\ncrash\ncluster main gateway=off";
+    with_options("gateway=on", steps, async |runner| {
+        let findings = ask(&runner.world, Ask::apply(WEB)).await.unwrap();
+        let text = text::render(&findings, Style { colour: false, verbose: true, columns: None });
+        assert!(findings.is_at_rest() && text.contains("docs.example.com"), "{text}");
+    });
+}
+
 #[test]
 fn a_narrowed_rule_is_shown_as_kept_for_the_cluster_that_holds_it() {
     beside_serving_cluster("cluster green\napply class.yaml web.yaml\nadvance 3m\ncrash", async |world| {

@@ -33,6 +33,7 @@ impl Records {
         let rejection = |plan: &HostPlan| refused.get(&plan.host);
         self.store_placements(&plans, &placements, failure.is_none() && self.removal_waits.is_none(), cx);
         self.store_marked_hosts(cx);
+        let points_at_previous = self.store_records_at_previous(cx);
         let last = self.last(cx.index);
         if failure.is_none() {
             // If Cloudflare rejected the update, the CNAME still points to the old tunnel.
@@ -62,6 +63,7 @@ impl Records {
         let news = self.store_conflicts(last, plans.iter().map(|plan| (plan, rejection(plan))), &placements);
         // No event signals that a conflicting record was deleted in the dashboard, so poll.
         let polls = has_unknown_tunnels
+            || points_at_previous
             || !placements.connections.is_empty()
             || last.conflicts.values().any(|outcome| !matches!(outcome, HostOutcome::Claimed { .. }));
         last.failure.take_if(|_| is_whole);
@@ -91,6 +93,20 @@ impl Records {
             _ if polls => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
             _ => Ok(NextCheck::Drift),
         }
+    }
+
+    /// Stores the CNAMEs that still point at a previous default tunnel. Returns true if there are any.
+    fn store_records_at_previous(&self, cx: &mut UnitContext<'_>) -> bool {
+        let previous = Vec::from_iter(cx.index.previous_defaults().map(|tunnel| tunnel.id.clone()));
+        if previous.is_empty() {
+            return false;
+        }
+        let unchanged = self.live.iter().flatten().filter(|record| !self.rewritten.contains(&record.name));
+        let pointing = unchanged.filter_map(|record| Some((record.name.clone(), record.tunnel()?)));
+        let names = BTreeMap::from_iter(pointing.filter(|(_, tunnel)| previous.contains(tunnel)));
+        let has_any = !names.is_empty();
+        cx.index.note_records_at_previous(&self.facts.zone.id, names, cx.wakes);
+        has_any
     }
 
     /// Stores what keeps hosts from being served, given each plan with Cloudflare's rejection of it. Returns the

@@ -7,6 +7,7 @@ mod detach;
 mod exchange;
 mod external_dns;
 mod finish;
+mod grace;
 mod holders;
 mod hosts;
 mod marks;
@@ -77,6 +78,8 @@ pub(super) struct Records {
     /// The hosts that get no record because of the marks of their Gateway.
     blocked: BTreeMap<(RouteKey, marks::Blocked), Vec<String>>,
     batches: Batches<ReconcileError>,
+    /// The hosts whose records this reconcile has written, so that `live` is outdated for them.
+    rewritten: BTreeSet<String>,
     /// Whether to ask again for what Cloudflare has rejected.
     is_retry_due: bool,
     /// The hosts that detached reconciles were writing when this one began.
@@ -120,7 +123,7 @@ impl Unit for Records {
         match seen.writer(&self.source)?.records(&self.facts.zone.id, batch)? {
             Some(act) if cx.index.is_preview() => send(act),
             Some(act) => send(without_copies(act)),
-            None => self.finish(seen, cx),
+            None => self.finish(seen, cx).map(|next| self.at_end_of_grace(next, cx)),
         }
     }
 
@@ -140,6 +143,10 @@ impl Unit for Records {
         let last = self.last(cx.index);
         last.synced.applied(plans.iter().copied(), desired);
         last.written.add(&self.batches.sending, cx.now);
+        for plan in &plans {
+            last.unnamed.remove(&plan.host);
+        }
+        self.rewritten.extend(plans.iter().map(|plan| plan.host.clone()));
         self.report_moves(cx);
         Ok(())
     }
@@ -244,6 +251,7 @@ impl Records {
             unconnected: BTreeSet::new(),
             blocked: BTreeMap::new(),
             batches: Batches::default(),
+            rewritten: BTreeSet::new(),
             is_retry_due: false,
             elsewhere: BTreeSet::new(),
             detached: None,
@@ -424,7 +432,7 @@ impl Records {
 
     /// Hands the plans that may be written now to `batches`. Unconfirmed removals wait, but block nothing else.
     fn select(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let plans = self.planned.as_mut().map_or(&mut [][..], |planned| &mut planned.plans);
+        let plans = self.planned.as_ref().map_or(&[][..], |planned| &planned.plans);
         if plans.iter().any(|plan| !plan.writes.is_empty()) {
             cx.wait_for_predecessor(seen)?;
         }
@@ -434,7 +442,11 @@ impl Records {
             Err(NextStep::Done(Ok(next))) => self.removal_waits = Some(next),
             confirmed => confirmed?,
         }
-        let open = plans.iter_mut().filter(|plan| self.removal_waits.is_none() || !plan.is_derived());
+        let staying = self.hosts_in_grace(cx);
+        let plans = self.planned.iter_mut().flat_map(|planned| &mut planned.plans);
+        let open = plans.filter(|plan| {
+            !plan.is_derived() || self.removal_waits.is_none() && !staying.contains(&plan.host)
+        });
         // The writes are moved, because only the outcomes are needed from here on.
         let open = open.map(|plan| HostPlan { writes: std::mem::take(&mut plan.writes), ..plan.clone() });
         let records = self.live.as_ref().map_or(0, Vec::len);

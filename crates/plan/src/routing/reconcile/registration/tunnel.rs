@@ -18,6 +18,7 @@ use crate::routing::model::{Notice, Severity};
 use crate::routing::reconcile::error::ReconcileError;
 use crate::routing::reconcile::observed::{Answers, RegistryStage};
 use crate::routing::reconcile::step::{Flow, end};
+use crate::routing::reconcile::takeover::Users;
 use crate::routing::reconcile::unit::UnitContext;
 
 /// The kinds whose resources could hold the tunnel too. Routes register it as both.
@@ -52,7 +53,7 @@ impl<'a> TunnelRegistry<'a> {
                 let tunnel = cx.resources.get(PARAMETERS_KIND, key);
                 tunnel.found().and_then(|tunnel| tunnel.annotation(TAKE_FROM)).map(str::to_owned)
             }
-            TunnelSource::Default => None,
+            TunnelSource::Default | TunnelSource::Previous(_) => None,
         };
         Ok(Some(Self {
             answers,
@@ -75,14 +76,15 @@ impl<'a> TunnelRegistry<'a> {
         }
     }
 
-    /// Ends the reconcile if another owner holds the tunnel. Returns whether this owner's routes have used it before.
-    pub(crate) fn ensure_free(&self, live: &[Value], cx: &mut UnitContext<'_>) -> Flow<bool> {
+    /// Ends the reconcile if another owner holds the tunnel. Returns whose routes have used it before.
+    pub(crate) fn ensure_free(&self, live: &[Value], cx: &mut UnitContext<'_>) -> Flow<Users> {
         let situation = self.situation();
         let is_managed = cx.index.of(&self.source).and_then(ManagedTunnel::ours).is_some();
         if !is_managed || matches!(situation, Situation::OtherOwner(_)) {
             // Neither taking a tunnel nor giving it up may rely on the cached registry.
             self.answers.registry(&self.registry.account, RegistryStage::Read, RegistryRequest::fresh())?;
         }
+        let is_forgotten = !is_managed && self.watch_other_users(cx);
         // An unused tunnel has only its catch-all rule.
         let has_rules = live.len() > 1;
         match situation {
@@ -97,9 +99,34 @@ impl<'a> TunnelRegistry<'a> {
             }
             _ => {
                 self.yield_to_configuration(cx)?;
-                Ok(self.registry.was_used_by_routes(self.query(CONFIGURATION_KIND)))
+                Ok(match self.registry.user_by_routes(self.query(CONFIGURATION_KIND)) {
+                    Some(user) if user.id == self.registry.identity.id => Users::ThisCluster,
+                    Some(user) => Users::Other(user.how_to_forget()),
+                    None if is_forgotten => Users::Forgotten,
+                    None => Users::Unknown,
+                })
             }
         }
+    }
+
+    /// Notes the other clusters whose routes use the tunnel. Returns true once all of them have been forgotten. The registry
+    /// alone cannot tell a forgotten cluster from one without an owner ID.
+    fn watch_other_users(&self, cx: &mut UnitContext<'_>) -> bool {
+        let registry = self.registry;
+        let Some(served) = cx.index.memory.served.get_mut(&self.source) else { return false };
+        if registry.read_error().is_some() || registry.loss().is_some() {
+            return false;
+        }
+        let mut has_user = false;
+        for cluster in registry.others() {
+            if registry.has_tunnel(cluster, &self.tunnel_id) {
+                served.other_users.insert(cluster.id.clone());
+                has_user = true;
+            } else {
+                served.other_users.remove(&cluster.id);
+            }
+        }
+        !has_user && !served.other_users.is_empty()
     }
 
     /// Ends the reconcile if a peer's TunnelConfiguration writes the whole list of rules.

@@ -42,7 +42,7 @@ impl Rules {
         let routes = self.exposed.iter().filter(|one| !one.is_elsewhere);
         let named = Vec::from_iter(routes.filter_map(|one| Some((ca_file(one)?, &*one.route.key.namespace))));
         let namespace = match &self.source {
-            TunnelSource::Default => &*config.namespace,
+            TunnelSource::Default | TunnelSource::Previous(_) => &*config.namespace,
             TunnelSource::Tunnel(key) => &*key.namespace,
         };
         let mut problems = CaFiles::default();

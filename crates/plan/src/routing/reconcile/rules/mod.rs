@@ -20,6 +20,7 @@ use self::login_marks::LoginMarks;
 use self::other_clusters::Others;
 use super::registration::TunnelRegistry;
 use super::step::{Flow, end, may_land, send};
+use super::takeover::Users;
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ReconcileError, takeover};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED};
@@ -101,9 +102,9 @@ impl Unit for Rules {
         let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;
         self.has_older_peer =
             registry.as_ref().is_some_and(|own| own.registry.older_peers().next().is_some());
-        let is_registered =
-            registry.as_ref().map_or(Ok(false), |it| it.ensure_free(self.live_rules(), cx))?;
-        let tunnel = (&self.source, &*self.tunnel.id, is_registered);
+        let users =
+            registry.as_ref().map_or(Ok(Users::Unknown), |own| own.ensure_free(self.live_rules(), cx))?;
+        let tunnel = (&self.source, &*self.tunnel.id, users);
         let owned = takeover::owned(tunnel, self.live_rules(), &self.view, seen, cx)?;
         if !std::mem::replace(&mut self.is_attributed, true) {
             self.compare_with_last(registry.as_ref().is_some_and(TunnelRegistry::is_shared), seen, cx);

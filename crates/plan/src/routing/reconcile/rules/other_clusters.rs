@@ -150,7 +150,9 @@ impl Rules {
         seen: &Answers,
         cx: &mut UnitContext<'_>,
     ) -> Flow<()> {
-        if cx.index.is_preview() || self.others.has_noted {
+        // The Lease has room for the hosts of one tunnel.
+        if cx.index.is_preview() || self.others.has_noted || matches!(self.source, TunnelSource::Previous(_))
+        {
             return Ok(());
         }
         let (noted, is_first) = match self.last(cx.index).and_then(|last| last.noted_hosts.clone()) {

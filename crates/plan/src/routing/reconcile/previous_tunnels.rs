@@ -1,0 +1,74 @@
+//! Finds the tunnels that this cluster has taken for earlier values of `--cloudflare-tunnel-name`, and must move its hosts from.
+
+use kinds::names::routing::PARAMETERS_KIND;
+
+use super::step::Flow;
+use super::unit::UnitContext;
+use super::{Answers, ClusterQuery, Endpoint, ReconcileError, RegistryStage, takeover};
+use crate::model::is_id_of;
+use crate::registry::{Cluster, RegistryRequest, Relation};
+use crate::routing::dns::desired::TunnelName;
+use crate::routing::index::TunnelSource;
+use crate::routing::model::recorded_tunnels;
+
+/// Returns the previous tunnels that the index lacks, given the `default` one.
+pub(super) fn find(default: &TunnelName, seen: &Answers, cx: &UnitContext<'_>) -> Flow<Vec<TunnelName>> {
+    let (source, lease) = (&TunnelSource::Default, seen.cluster(ClusterQuery::Lease)?);
+    let mut recorded = Vec::from_iter(recorded_tunnels::previous(lease).map(|(name, id)| (Some(name), id)));
+    // Until the new tunnel is taken, the Lease still has the last one as the default tunnel.
+    let taken = takeover::recorded(source, seen, cx)?;
+    recorded.extend(taken.as_deref().map(|id| (recorded_tunnels::name_of_taken(lease, id), id)));
+    let mut previous = Vec::new();
+    for (name, id) in recorded {
+        // A tunnel with the same name was deleted, and has been created again.
+        let is_replaced = name == Some(&default.name);
+        if id == default.id || is_replaced || !is_tunnel_id(id) || cx.index.source_of(id).is_some() {
+            continue;
+        }
+        // A deleted tunnel counts, because its name proves whose records they are. One of another account does not.
+        let Some(live) =
+            seen.get(source, Endpoint::Tunnel(id.to_owned()), "read the previous default tunnel")?
+        else {
+            continue;
+        };
+        let Some(name) = name.or(live["name"].as_str()).filter(|name| *name != default.name) else {
+            continue;
+        };
+        if taken.as_deref() != Some(id) || !stays_with_another_cluster(id, seen, cx)? {
+            previous.push(TunnelName { id: id.to_owned(), name: name.to_owned() });
+        }
+    }
+    Ok(previous)
+}
+
+/// Returns the ID that the Lease records as taken for the default tunnel `id`. That may be a previous one that is back.
+pub(super) fn recorded_for(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flow<Option<String>> {
+    if recorded_tunnels::previous(seen.cluster(ClusterQuery::Lease)?).any(|(_, previous)| previous == id) {
+        return Ok(Some(id.to_owned()));
+    }
+    takeover::recorded(&TunnelSource::Default, seen, cx)
+}
+
+/// Whether the hosts of a tunnel are another cluster's to move. This cluster then only leaves a shared tunnel, or has its Lease
+/// from that cluster's backup.
+fn stays_with_another_cluster(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flow<bool> {
+    if !cx.index.settings.has_registry {
+        return Ok(false);
+    }
+    let account = &seen.access(&TunnelSource::Default)?.account;
+    let registry = seen.registry(account, RegistryStage::Read, RegistryRequest::fresh())?;
+    if let Some(why) = registry.read_error() {
+        return Err(ReconcileError::fault(why).into());
+    }
+    let is_own = registry.own().is_some_and(|own| registry.has_tunnel(own, id));
+    // A cluster that this one has replaced is still listed until it is forgotten.
+    let has_run_since =
+        |other: &Cluster| matches!(registry.relation(other), Relation::Partner | Relation::OlderRelease);
+    let mut users = registry.others().filter(|other| registry.has_tunnel(other, id));
+    Ok(users.any(|other| !is_own || has_run_since(other)))
+}
+
+/// A user may have edited the Lease, and other text could address another endpoint.
+pub(super) fn is_tunnel_id(text: &str) -> bool {
+    kinds::kind(PARAMETERS_KIND).is_some_and(|kind| is_id_of(kind, text))
+}

@@ -1,0 +1,44 @@
+//! Keeps the records of a host that has left its route for the grace period, because another route may be about to get it.
+//! Resolvers would cache the answer that the name does not exist for much longer than the gap lasts.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cf_api::budget::Class;
+
+use super::{Records, UnitContext};
+use crate::NextCheck;
+
+impl Records {
+    /// Returns the hosts that no route names, and whose records must not be deleted yet.
+    pub(super) fn hosts_in_grace(&self, cx: &mut UnitContext<'_>) -> BTreeSet<String> {
+        let plans = self.planned.iter().flat_map(|planned| &planned.plans);
+        let mut unnamed = BTreeSet::from_iter(plans.filter(|plan| plan.is_derived()).map(|plan| &plan.host));
+        for (route, hosts) in &self.view.released {
+            // A deletion has had its grace period, and the controller of a route's new class needs the name. An HTTPRoute that
+            // was only detached may get another Gateway.
+            let is_deleted = cx.index.is_deleted_with_parents(route);
+            for host in hosts.iter().filter(|host| is_deleted || !self.view.withdrawn.contains(*host)) {
+                unnamed.remove(host);
+            }
+        }
+        let mut tunnels = BTreeMap::new();
+        for record in self.live.iter().flatten().filter(|record| unnamed.contains(&record.name)) {
+            let tunnel =
+                record.tunnel().filter(|id| self.tunnels.iter().any(|own| own.id.eq_ignore_ascii_case(id)));
+            tunnels.extend(tunnel.map(|id| (record.name.clone(), id)));
+        }
+        cx.index.keep_unnamed_hosts(&self.facts.zone.id, tunnels, self.removal_waits.is_none(), cx.now)
+    }
+
+    /// Brings the next reconcile forward to the end of the first grace period.
+    pub(super) fn at_end_of_grace(&self, next: NextCheck, cx: &mut UnitContext<'_>) -> NextCheck {
+        let ends = self.last(cx.index).unnamed.values().map(|host| host.until);
+        let Some(until) = ends.filter(|until| self.began < *until).min() else { return next };
+        let left = until.saturating_sub(cx.now);
+        match next {
+            NextCheck::Drift => NextCheck::After(left, Class::Drift),
+            NextCheck::After(delay, class) => NextCheck::After(delay.min(left), class),
+            next => next,
+        }
+    }
+}
