@@ -391,8 +391,8 @@ reasons! {
     /// Event on a GatewayClass, Gateway or HTTPRoute: kflare does not accept it, or one of its listeners or parents. The
     /// message and its `Accepted` condition name the field to correct. In metrics: no class or Gateway serves the route.
     NotAccepted => None,
-    /// Event on an HTTPRoute: it is served without its `timeouts`, `retry` or `sessionPersistence`, which cloudflared
-    /// does not support. If you need them, publish another controller's Gateway.
+    /// Event on an HTTPRoute: it is served without something that cloudflared does not support, such as `timeouts`, a mirror
+    /// or a split by weight. If you need that, publish another controller's Gateway.
     FieldIgnored => None,
     /// Event on a published Gateway: an unpublished Gateway with the same address has a route for a published host, so
     /// that route may be public too. Use another host, or give that Gateway its own proxy.

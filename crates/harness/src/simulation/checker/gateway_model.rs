@@ -105,8 +105,11 @@ fn attached<'r>(route: &'r Value, gateway: &'r Value) -> impl Iterator<Item = &'
 
 /// A rule as a path of an Ingress. A backend without a Service answers 500.
 fn path(route: &Value, index: usize, rule: &Value, grants: &[Value]) -> Value {
-    let (matched, backend, home) =
-        (&rule["matches"][0], &rule["backendRefs"][0], &route["metadata"]["namespace"]);
+    let (matched, home) = (&rule["matches"][0], &route["metadata"]["namespace"]);
+    // The first of the heaviest backends gets all requests.
+    let backends = items(rule, "/backendRefs").iter().rev();
+    let backend =
+        backends.max_by_key(|backend| backend["weight"].as_u64().unwrap_or(1)).unwrap_or(&Value::Null);
     let namespace = backend.get("namespace").unwrap_or(home);
     let permits = |grant: &Value| {
         grant["metadata"]["namespace"] == *namespace
@@ -114,8 +117,7 @@ fn path(route: &Value, index: usize, rule: &Value, grants: &[Value]) -> Value {
             && grant["spec"]["to"][0].get("name").is_none_or(|name| *name == backend["name"])
     };
     let is_canary = matched["headers"].is_array();
-    let is_split = items(rule, "/backendRefs").iter().filter(|backend| backend["weight"] != 0).count() > 1;
-    let is_dropped = is_canary || rule["filters"].is_array() || is_split;
+    let is_dropped = is_canary || rule["filters"].is_array();
     let service = (!is_dropped && (namespace == home || grants.iter().any(permits)))
         .then(|| json!({ "name": backend["name"], "port": { "number": backend["port"] } }));
     json!({

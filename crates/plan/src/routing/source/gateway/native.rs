@@ -267,7 +267,11 @@ fn add_rules(
     exposed.hosts = Some(best.keys().filter_map(|(host, _)| (*host).clone()).collect());
     exposed.exposures = best.into_values().collect();
     exposed.exposures.shrink_to_fit();
-    let ignored: Vec<&str> = rules.iter().flat_map(|rule| &rule.ignored).map(String::as_str).collect();
+    let served = || rules.iter().filter(|rule| rule.origin.is_some());
+    for text in served().filter_map(|rule| rule.unsplit.as_ref()) {
+        exposed.notice(Advisory, Reason::FieldIgnored, text);
+    }
+    let ignored: Vec<&str> = served().flat_map(|rule| &rule.ignored).map(String::as_str).collect();
     if !ignored.is_empty() {
         let text =
             format!("the route is served without {}, which cloudflared does not support", ignored.join(", "));

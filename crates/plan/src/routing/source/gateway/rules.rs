@@ -2,6 +2,9 @@
 //!
 //! cloudflared routes only by host and path. A rule that needs more is *dropped*: it keeps its paths and answers 500,
 //! because its requests would otherwise reach a backend without the filter or match that was meant to protect it.
+//! What can be left out without harm, such as a mirror or a split by weight, only causes a Warning.
+
+use std::cmp::Reverse;
 
 use kinds::Resource;
 use kinds::json::as_items;
@@ -21,6 +24,9 @@ use crate::routing::source::interface::Inputs;
 
 /// Regular expressions that match the whole of every path.
 const EVERY_PATH: [&str; 6] = [".*", "/.*", "/(.*)", "^/.*", "^/.*$", "^.*$"];
+
+/// The filters without which a request still reaches the same backend unchanged, and no visitor is allowed more.
+const OPTIONAL_FILTERS: [&str; 2] = ["RequestMirror", "CORS"];
 
 /// The way to keep a rule that cloudflared cannot serve.
 const OTHER_CONTROLLER: &str = "use another controller's Gateway and publish that with annotation";
@@ -54,6 +60,37 @@ struct Match {
     method: Option<IgnoredAny>,
 }
 
+impl Match {
+    /// Returns the first field with which it asks for more than a path.
+    fn beyond_path(&self) -> Option<&'static str> {
+        let fields = [
+            ("headers", !self.headers.is_empty()),
+            ("queryParams", !self.query_params.is_empty()),
+            ("method", self.method.is_some()),
+        ];
+        fields.into_iter().find_map(|(field, is_set)| is_set.then_some(field))
+    }
+}
+
+impl RuleSpec {
+    /// Returns the position of the backend that gets all requests: the first of those with the highest weight.
+    fn heaviest(&self) -> Option<usize> {
+        let weighted = self.backend_refs.iter().enumerate().filter(|(_, backend)| weight(backend) > 0);
+        weighted.min_by_key(|(_, backend)| Reverse(weight(backend))).map(|(number, _)| number)
+    }
+
+    /// Returns each filter that the requests pass, after its field.
+    fn all_filters(&self) -> impl Iterator<Item = (String, &Value)> {
+        let own =
+            self.filters.iter().enumerate().map(|(number, filter)| (format!("filters[{number}]"), filter));
+        let of_backend = self.heaviest().into_iter().flat_map(|backend| {
+            let filters = as_items(&self.backend_refs[backend]["filters"]).iter().enumerate();
+            filters.map(move |(number, filter)| (format!("backendRefs[{backend}].filters[{number}]"), filter))
+        });
+        own.chain(of_backend)
+    }
+}
+
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct PathMatch {
@@ -80,10 +117,12 @@ pub(super) struct Rule {
     pub(super) dropped: Option<String>,
     /// The reason why a rule of the same route is dropped, if that closes all of them.
     pub(super) closed_by: Option<String>,
-    /// The first of its backends that cannot be used.
+    /// A backend that cannot be used: the one that gets the requests, or else the first.
     pub(super) unresolved: Option<Problem>,
     /// The fields that it is served without.
     pub(super) ignored: Vec<String>,
+    /// The Warning for a rule that splits its requests by weight.
+    pub(super) unsplit: Option<String>,
     has_invalid_path: bool,
 }
 
@@ -95,21 +134,28 @@ pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rul
     }
     let mut rules = Vec::new();
     for (number, mut spec) in specs.into_iter().enumerate() {
-        let (mut rule, at) = (Rule::default(), format!("spec.rules[{number}]"));
+        let at = format!("spec.rules[{number}]");
         if spec.matches.is_empty() {
             spec.matches.push(Match::default());
         }
         if redirects_to_https(&spec.filters) {
             // A 500 would hide the site, because both listeners share the tunnel's rules.
-            rule.dropped = Some(format!(
+            let why = format!(
                 "{at}.filters: cloudflared cannot redirect to HTTPS, so the rule has no effect; remove the rule, or the HTTPRoute if it has no other, and turn on Always Use HTTPS for the zone"
-            ));
-        } else {
-            rule.read_matches(&at, &spec, inputs.around.compiles);
-            rule.read_filters(&at, &spec);
-            rule.read_backends(&at, &spec, route, inputs)?;
+            );
+            rules.push(Rule { dropped: Some(why), ..Rule::default() });
+            continue;
         }
-        rules.push(rule);
+        // One match is enough for a request, so those that need only a path are served as a rule of their own.
+        let (plain, others): (Vec<_>, Vec<_>) =
+            spec.matches.iter().enumerate().partition(|(_, entry)| entry.beyond_path().is_none());
+        for matches in [plain, others].iter().filter(|matches| !matches.is_empty()) {
+            let mut rule = Rule::default();
+            rule.read_matches(&at, &spec, matches, inputs.around.compiles);
+            rule.read_filters(&at, &spec, matches);
+            rule.read_backends(&at, &spec, route, inputs)?;
+            rules.push(rule);
+        }
     }
     // The requests that an invalid expression was meant for could match any other path.
     let closed_by = rules.iter().find(|rule| rule.has_invalid_path).and_then(|rule| rule.dropped.clone());
@@ -131,28 +177,28 @@ pub(super) fn redirects_to_https(filters: &[Value]) -> bool {
 
 impl Rule {
     fn drop_for(&mut self, field: String, what: &str) {
-        self.dropped.get_or_insert_with(|| {
-            format!("{field}: cloudflared cannot {what}, so the rule is not served; remove it, or {OTHER_CONTROLLER} {PUBLISH_THROUGH}")
-        });
+        self.dropped.get_or_insert_with(|| not_served(&field, what, "rule"));
     }
 
-    fn read_matches(&mut self, at: &str, spec: &RuleSpec, compiles: Compiles<'_>) {
-        let has_filters = |backend: &Value| !as_items(&backend["filters"]).is_empty();
-        let is_canary = spec.backend_refs.iter().any(has_weight)
-            && spec.filters.is_empty()
-            && !spec.backend_refs.iter().any(has_filters);
-        for (number, one) in spec.matches.iter().enumerate() {
-            let others = [
-                ("headers", !one.headers.is_empty()),
-                ("queryParams", !one.query_params.is_empty()),
-                ("method", one.method.is_some()),
-            ];
-            let precedence = others.iter().find(|(_, is_set)| *is_set).map(|(field, _)| {
-                self.drop_for(format!("{at}.matches[{number}].{field}"), "match more than the host and path");
+    fn read_matches(
+        &mut self,
+        at: &str,
+        spec: &RuleSpec,
+        matches: &[(usize, &Match)],
+        compiles: Compiles<'_>,
+    ) {
+        let is_canary =
+            spec.heaviest().is_some() && spec.all_filters().all(|(_, filter)| is_optional(filter));
+        let part = if matches.len() == spec.matches.len() { "rule" } else { "match" };
+        for (number, entry) in matches {
+            let precedence = entry.beyond_path().map(|field| {
+                let field = format!("{at}.matches[{number}].{field}");
+                self.dropped
+                    .get_or_insert_with(|| not_served(&field, "match more than the host and path", part));
                 if is_canary { Precedence::Yielding } else { Precedence::Closing }
             });
-            let value = one.path.value.as_deref().unwrap_or("/");
-            let (path, expression) = match path(one.path.r#type.as_deref(), value, compiles) {
+            let value = entry.path.value.as_deref().unwrap_or("/");
+            let (path, expression) = match path(entry.path.r#type.as_deref(), value, compiles) {
                 Ok(path) => (path.clone(), path.expression()),
                 Err(why) => {
                     self.has_invalid_path = true;
@@ -168,13 +214,18 @@ impl Rule {
         }
     }
 
-    fn read_filters(&mut self, at: &str, spec: &RuleSpec) {
-        for (number, filter) in spec.filters.iter().enumerate() {
+    fn read_filters(&mut self, at: &str, spec: &RuleSpec, matches: &[(usize, &Match)]) {
+        for (field, filter) in spec.all_filters() {
             let (kind, rewrite) = (text(filter, "type", ""), &filter["urlRewrite"]);
-            if kind == "URLRewrite" && rewrite["path"].is_null() {
-                self.host_header = rewrite["hostname"].as_str().map(str::to_owned);
-            } else {
-                self.drop_for(format!("{at}.filters[{number}]"), &format!("apply this {kind} filter"));
+            if kind == "URLRewrite"
+                && matches.iter().all(|(_, entry)| keeps_path(&rewrite["path"], &entry.path))
+            {
+                self.host_header =
+                    rewrite["hostname"].as_str().map(str::to_owned).or(self.host_header.take());
+            } else if is_optional(filter) {
+                self.ignored.push(format!("{at}.{field} ({kind})"));
+            } else if !changes_no_header(filter) {
+                self.drop_for(format!("{at}.{field}"), &format!("apply this {kind} filter"));
             }
         }
         let optional = [
@@ -182,11 +233,8 @@ impl Rule {
             ("retry", spec.retry),
             ("sessionPersistence", spec.session_persistence),
         ];
-        self.ignored = optional
-            .iter()
-            .filter(|(_, value)| value.is_some())
-            .map(|(field, _)| format!("{at}.{field}"))
-            .collect();
+        let unsupported = optional.iter().filter(|(_, value)| value.is_some());
+        self.ignored.extend(unsupported.map(|(field, _)| format!("{at}.{field}")));
     }
 
     fn read_backends(
@@ -196,18 +244,20 @@ impl Rule {
         route: &Resource,
         inputs: &Inputs<'_>,
     ) -> Result<(), String> {
-        if spec.backend_refs.iter().filter(|one| has_weight(one)).count() > 1 {
-            self.dropped.get_or_insert_with(|| {
-                format!("{at}.backendRefs: cloudflared cannot split requests by weight, so the rule is not served; keep one backend, or {OTHER_CONTROLLER} {PUBLISH_THROUGH}")
-            });
+        let heaviest = spec.heaviest();
+        if let Some(number) = heaviest
+            && spec.backend_refs.iter().filter(|backend| weight(backend) > 0).count() > 1
+        {
+            self.unsplit = Some(format!(
+                "{at}.backendRefs: cloudflared cannot split requests by weight, so the heaviest backend, {:?}, gets all of them; \
+                 to split them, {OTHER_CONTROLLER} {PUBLISH_THROUGH}",
+                text(&spec.backend_refs[number], "name", "")
+            ));
         }
         for (number, reference) in spec.backend_refs.iter().enumerate() {
-            let at = format!("{at}.backendRefs[{number}]");
-            if !as_items(&reference["filters"]).is_empty() {
-                self.drop_for(format!("{at}.filters"), "apply filters");
-            }
+            let (at, is_used) = (format!("{at}.backendRefs[{number}]"), heaviest == Some(number));
             let Problem(reason, why) = match backend(route, reference, inputs)? {
-                Ok(_) if !has_weight(reference) => continue,
+                Ok(_) if !is_used => continue,
                 Ok(origin) if origin.is_h2c() => {
                     self.drop_for(at.clone(), "speak HTTP/2 without TLS (appProtocol kubernetes.io/h2c)");
                     Problem(
@@ -221,14 +271,44 @@ impl Rule {
                 }
                 Err(problem) => problem,
             };
-            self.unresolved.get_or_insert(Problem(reason, format!("{at}: {why}")));
+            if is_used || self.unresolved.is_none() {
+                self.unresolved = Some(Problem(reason, format!("{at}: {why}")));
+            }
         }
         Ok(())
     }
 }
 
-fn has_weight(backend: &Value) -> bool {
-    backend["weight"] != 0
+fn not_served(field: &str, what: &str, part: &str) -> String {
+    format!(
+        "{field}: cloudflared cannot {what}, so the {part} is not served; remove it, or {OTHER_CONTROLLER} {PUBLISH_THROUGH}"
+    )
+}
+
+fn weight(backend: &Value) -> i64 {
+    backend["weight"].as_i64().unwrap_or(1)
+}
+
+fn is_optional(filter: &Value) -> bool {
+    OPTIONAL_FILTERS.contains(&text(filter, "type", ""))
+}
+
+/// Whether a filter is a header modifier without an entry, as a chart renders it for an empty value.
+fn changes_no_header(filter: &Value) -> bool {
+    let modifier = match text(filter, "type", "") {
+        "RequestHeaderModifier" => &filter["requestHeaderModifier"],
+        "ResponseHeaderModifier" => &filter["responseHeaderModifier"],
+        _ => return false,
+    };
+    modifier.as_object().is_some_and(|lists| lists.values().all(|list| as_items(list).is_empty()))
+}
+
+/// Whether the `path` of a rewrite is missing, or replaces a matched prefix with itself.
+fn keeps_path(rewrite: &Value, matched: &PathMatch) -> bool {
+    let is_prefix = matched.r#type.as_deref().is_none_or(|kind| kind == "PathPrefix");
+    let prefix = matched.value.as_deref().unwrap_or("/").trim_end_matches('/');
+    let replacement = rewrite["replacePrefixMatch"].as_str().map(|text| text.trim_end_matches('/'));
+    rewrite.is_null() || is_prefix && replacement == Some(prefix)
 }
 
 pub(super) fn path(kind: Option<&str>, value: &str, compiles: Compiles<'_>) -> Result<Path, String> {
