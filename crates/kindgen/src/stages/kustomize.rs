@@ -10,6 +10,7 @@ use crate::table::{Field, Table};
 
 const HEAD: &str = "\
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
+# Give a DNSPublisher the `metadata.namespace` of its ConfigMaps, or kustomize does not update their names in it.
 nameReference:
   # kustomize does not know these references of routes either.
   - {kind: IngressClass, fieldSpecs: [{kind: Ingress, path: spec/ingressClassName}]}

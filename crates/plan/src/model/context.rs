@@ -20,6 +20,7 @@ use crate::model::claims::holder;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::finding::{Remark, has_remark};
 use crate::model::hold::Hold;
+use crate::model::host_owners::HostZone;
 use crate::model::resources::zone_kind;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed};
 use crate::model::{
@@ -322,7 +323,7 @@ fn named<'m>(
             let advice = match member.meant.get(place) {
                 Some(name) => format!("did you mean {name}? If so, {correct}"),
                 None if let Some(zone) = zone_elsewhere(member, reference, key) => {
-                    use_zone(member, reference, place, &zone)
+                    use_zone(member, reference, place, key, zone)
                 }
                 None if reference.kind == names::routing::PARAMETERS_KIND => format!(
                     "create it, or {correct}; the default tunnel needs a Tunnel too, with its name in spec.name \
@@ -337,27 +338,42 @@ fn named<'m>(
     }
 }
 
-fn zone_elsewhere(member: &Member, reference: &Reference, missing: &Key) -> Option<Key> {
+fn zone_elsewhere<'m>(member: &'m Member, reference: &Reference, missing: &Key) -> Option<&'m HostZone> {
     if reference.kind != zone_kind() {
         return None;
     }
     hosts::meant_elsewhere(member, &missing.name)
 }
 
-/// Says how to use a Zone of another namespace. The API server refuses an edit of the reference.
-fn use_zone(member: &Member, reference: &Reference, place: &str, zone: &Key) -> String {
-    let (name, namespace) = (&zone.name, &zone.namespace);
+/// Says how to use the domain of a Zone in another namespace.
+fn use_zone(member: &Member, reference: &Reference, place: &str, missing: &Key, zone: &HostZone) -> String {
+    let (kind, key) = (member.kind.name, zone.resource.key());
+    let (name, namespace) = (&key.name, &key.namespace);
     let effect = if member.external_id().is_none() { ", which has no object in Cloudflare," } else { "" };
-    let how = match reference.grants {
-        Some(_) => format!("with spec.{place}: {{name: {name}, namespace: {namespace}}}"),
-        None => format!(
-            "in namespace {namespace} with spec.{place}: {{name: {name}}}, because a {} must be in its Zone's namespace",
-            member.kind.name
-        ),
-    };
+    if reference.grants.is_some() {
+        let named = format!("spec.{place}: {{name: {name}, namespace: {namespace}}}");
+        let how = if reference.immutable {
+            format!("delete this resource{effect} and apply it again with {named}")
+        } else {
+            format!("set {named}")
+        };
+        return format!("did you mean Zone {key}? If so, {how}");
+    }
+    let problem = format!("this {kind} cannot use Zone {key}, which is in another namespace");
+    let moving = format!(
+        "delete this resource{effect} and apply it again in namespace {namespace} with spec.{place}: {{name: {name}}}"
+    );
+    // A namespace that only has a grant for some hosts may not adopt the zone.
+    if access::is_insider(member, zone.account_resource.as_ref()) != Ok(true) {
+        return format!("{problem}; {moving}, or ask that namespace's administrator to");
+    }
     format!(
-        "did you mean {} {zone}? If so, delete this resource{effect} and apply it again {how}",
-        reference.kind
+        "{problem}; create a Zone named {} in namespace {} with the same accountRef, spec.name: {} and the annotation {}: \
+         adopt, or {moving}",
+        missing.name,
+        missing.namespace,
+        zone.suffix.trim_start_matches('.'),
+        names::ADOPTION_POLICY
     )
 }
 

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use kinds::Reason;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::as_items;
-use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::access::GrantingZone;
@@ -145,7 +145,7 @@ pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(),
 
 /// Returns a Zone of another namespace that a missing reference probably means. Only a Zone that the member's namespace
 /// could use counts, because the names of the others are not for it to see.
-pub(crate) fn meant_elsewhere(member: &Member, name: &str) -> Option<Key> {
+pub(crate) fn meant_elsewhere<'m>(member: &'m Member, name: &str) -> Option<&'m HostZone> {
     let namespace = &member.object.metadata.namespace;
     let is_usable = |zone: &&HostZone| {
         let mut grants = as_items(&zone.resource.spec[ZONE_GRANTS]).iter();
@@ -156,7 +156,7 @@ pub(crate) fn meant_elsewhere(member: &Member, name: &str) -> Option<Key> {
     let has_name = |zone: &&HostZone| {
         zone.resource.metadata.name == name || zone.suffix.strip_prefix('.') == Some(&canonical(name))
     };
-    member.host_owners.zones.iter().filter(has_name).find(is_usable).map(|zone| zone.resource.key())
+    member.host_owners.zones.iter().filter(has_name).find(is_usable)
 }
 
 /// Whether the member may use every hostname of its account.
