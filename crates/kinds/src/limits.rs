@@ -41,3 +41,7 @@ mod tests {
         assert_eq!((dns_batch("partners_pro"), dns_comment("partners_pro")), (3_500, 500));
     }
 }
+
+/// The number of earlier tunnel rules of one hostname that are searched for one that hides a rule. The search is quadratic,
+/// and a configuration can have 19,000 rules.
+pub(crate) const HIDING_RULES_MAX: usize = 256;

@@ -7,6 +7,7 @@
 mod address;
 mod configuration;
 mod expression;
+mod hidden;
 mod hostname;
 mod json_object;
 mod origin;
@@ -21,6 +22,7 @@ mod tests;
 pub use address::AddressError;
 pub use configuration::Configuration;
 pub use expression::{EXPRESSION_BYTES_MAX, ExpressionError, PathExpression};
+pub use hidden::{HiddenRule, hidden_rules};
 pub use hostname::{check_hostname, host_header_problem};
 pub use service::{check_service, is_beside_connector};
 pub use validation::{Cause, Expected, FieldPath, RULES_MAX, ValidationError};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use kinds::cloudflared::{Configuration, is_beside_connector};
+use kinds::cloudflared::{Configuration, HiddenRule, hidden_rules, is_beside_connector};
 use kinds::json::text;
 use serde_json::Value;
 
@@ -148,6 +148,13 @@ impl fmt::Display for Summary<'_> {
             f,
             "Left out, because no request can match their hostname",
             self.unmatchable.iter().map(hostname),
+        )?;
+        section(
+            f,
+            "These rules never match, as in the old tunnel; move each above the rule that hides it, or remove it",
+            hidden_rules(rules.iter().copied())
+                .iter()
+                .map(|HiddenRule { rule, earlier }| format!("{rule} is hidden by {earlier}")),
         )?;
         section(f, "Rounded up to whole seconds", &parsed.rounded_keys)?;
         section(

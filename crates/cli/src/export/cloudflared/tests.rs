@@ -378,3 +378,17 @@ fn each_request_reaches_the_service_that_cloudflared_chose_for_it() {
         valid: originRequest {"keepAliveConnections": -1}: its manifest would be invalid: spec.ingress[0].originRequest.keepAliveConnections: Invalid value: -1: spec.ingress[0].originRequest.keepAliveConnections in body should be greater than or equal to 0
     "#]].assert_eq(&differences);
 }
+
+#[test]
+fn a_rule_that_an_earlier_one_hides_is_named_and_keeps_its_place() {
+    let file = "\
+ingress:
+  - {hostname: '*.example.com', service: 'http://proxy.apps.svc'}
+  - {hostname: media.example.com, service: 'http_status:404'}
+  - service: http_status:404
+";
+    let converted = convert(file, "main", None).unwrap();
+    let line = "ingress[1] (media.example.com) is hidden by ingress[0] (*.example.com)";
+    assert!(converted.summary.contains(line), "{}", converted.summary);
+    assert_eq!(rules(&converted)["ingress"][1]["hostname"], "media.example.com");
+}

@@ -3,6 +3,7 @@
 //! tunnel.
 
 mod overrides;
+mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,7 @@ use self::overrides::{compared, is_known, is_set, preserve};
 use super::domain_name;
 use super::json_field::count;
 use crate::Resource;
-use crate::cloudflared::{Configuration, ValidationError, host_header_problem, is_beside_connector};
+use crate::cloudflared::{Configuration, ValidationError};
 use crate::export::{Export, Exported};
 use crate::hooks::access_application::awaited_login;
 use crate::hooks::hooks;
@@ -40,7 +41,7 @@ pub static HOOKS: Hooks = hooks! {
             added.find_map(|host| awaited_login(host, "", other))
         },
     }
-    messages { remark: |spec, _, _| remarks(spec) }
+    messages { remark: |spec, _, _| warnings::of(spec) }
 };
 
 /// The spec field that references the Tunnel.
@@ -219,40 +220,6 @@ fn unmanaged(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Warns about a service on localhost or a Unix socket. With several connectors, it may be reachable from only some.
-/// Also warns about an empty hostname or path, which may be a template's missing value.
-fn remark(spec: &Value) -> Option<String> {
-    let rules = spec.get("ingress").and_then(Value::as_array).into_iter().flatten().enumerate();
-    let services = rules.map(|(index, rule)| (format!("ingress[{index}].service"), text(rule, "service")));
-    let last = ("defaultService".to_owned(), text(spec, "defaultService"));
-    let Some((field, service)) = services.chain([last]).find(|(_, service)| is_beside_connector(service))
-    else {
-        let empty = |field| Some((items(spec, "ingress").iter().position(|rule| rule[field] == "")?, field));
-        let (index, field) = empty("hostname").or_else(|| empty("path"))?;
-        return Some(format!(
-            "spec.ingress[{index}].{field} is empty, so the rule matches every {field}; set a {field}, or remove the field"
-        ));
-    };
-    Some(format!(
-        "spec.{field} {service} is local to the cloudflared that handles the request; with several connectors, run \
-         it next to each one or use a host that all of them can reach"
-    ))
-}
-
-fn remarks(spec: &Value) -> Option<String> {
-    [remark(spec), invalid_host_header(spec)]
-        .into_iter()
-        .flatten()
-        .reduce(|one, other| format!("{one}; {other}"))
-}
-
-fn invalid_host_header(spec: &Value) -> Option<String> {
-    items(spec, "ingress").iter().enumerate().find_map(|(index, rule)| {
-        let problem = host_header_problem(text(&rule["originRequest"], "httpHostHeader"))?;
-        Some(format!("spec.ingress[{index}].originRequest.httpHostHeader {problem}"))
-    })
-}
-
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     BTreeMap::from([("tunnel", text(canonical, "tunnel_id").to_owned())])
 }
@@ -280,6 +247,7 @@ fn named(ValidationError { place, cause }: &ValidationError, rules: usize) -> Sp
 
 #[cfg(test)]
 mod tests {
+    use super::warnings::local_or_empty as remark;
     use super::*;
 
     fn of(spec: Value) -> Value {
