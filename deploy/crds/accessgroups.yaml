@@ -1225,7 +1225,7 @@ spec:
                 minLength: 1
                 type: string
               require:
-                description: A user must also match all of these rules, which have the form of `include`.
+                description: A user must also match all of these rules, which have the form of `include`. To ask for one of several countries or addresses, require a group that includes them.
                 items:
                   maxProperties: 1
                   minProperties: 1

@@ -1279,7 +1279,7 @@ spec:
                 description: Asks users why they need access.
                 type: boolean
               require:
-                description: A user must also match all of these rules, which have the form of `include`.
+                description: A user must also match all of these rules, which have the form of `include`. To ask for one of several countries or addresses, require a group that includes them.
                 items:
                   maxProperties: 1
                   minProperties: 1

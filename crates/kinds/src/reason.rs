@@ -451,8 +451,8 @@ reasons! {
     TunnelDown => None,
     /// Only in metrics: every pool of the host's load balancer is drained or unhealthy. Run `kflare check`.
     NoHealthyPool => None,
-    /// Only in metrics: the host's application has no policy, so every request is denied. Add one. Also if the host has no
-    /// application, while the account requires one for every host.
+    /// Only in metrics: the host's application has no policy that anybody can meet, so every request is denied. Add one, or
+    /// correct its `require`. Also if the host has no application, while the account requires one for every host.
     NoAccessPolicy => None,
     /// Only in metrics: the host is new, and kflare has not written its rules or records yet. If that lasts, run `kflare check`.
     NotReconciled => None,

@@ -61,6 +61,7 @@ pub(crate) struct Login {
     pub(crate) id: String,
     pub(super) name: String,
     pub(super) entry: Entry,
+    /// False also if its only policies that should admit somebody have a `require` that nobody can meet.
     pub(crate) has_policies: bool,
     /// The audience of the token that an admitted request carries. A bypass or an override issues none.
     pub(super) audience: Option<String>,
@@ -83,11 +84,13 @@ impl Login {
         } else {
             evaluate(cloudflare, &application.json)
         };
+        let policies = items(&application.json, "policies");
+        let locks_out = entry == Entry::Nobody && policies.iter().any(requires_two_of_a_kind);
         Some(Self {
             id: application.id.clone(),
             name: text(&application.json, "name").to_owned(),
             entry,
-            has_policies: !items(&application.json, "policies").is_empty(),
+            has_policies: !policies.is_empty() && !locks_out,
             audience: has_token.then(|| text(&application.json, "aud").to_owned()),
         })
     }
@@ -148,12 +151,21 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     };
     let entry = if strangers.any(is_admitted) {
         Entry::Anybody
-    } else if policies.iter().all(|policy| policy["decision"] == "deny") {
+    } else if policies.iter().all(|policy| policy["decision"] == "deny" || requires_two_of_a_kind(policy)) {
         Entry::Nobody
     } else {
         Entry::Login
     };
     (entry, true)
+}
+
+/// Whether a policy requires two countries or two email addresses. A user must meet every `require` rule (docs,
+/// `access-controls/policies`), and has only one of each.
+fn requires_two_of_a_kind(policy: &Value) -> bool {
+    [("geo", "country_code"), ("email", "email")].into_iter().any(|(selector, field)| {
+        let values = items(policy, "require").iter().filter_map(|rule| rule[selector][field].as_str());
+        BTreeSet::from_iter(values).len() > 1
+    })
 }
 
 /// Returns the IDs of the providers that an application offers, and with which anybody can log in.

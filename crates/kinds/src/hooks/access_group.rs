@@ -1,7 +1,7 @@
 //! Hooks for AccessGroup, which has only a name and rules.
 
 use super::derived::derived_hooks;
-use super::{access_rules, hooks};
+use super::{access_require, access_rules, hooks};
 use crate::generated::access_group::KIND;
 use crate::table::Hooks;
 
@@ -15,4 +15,5 @@ pub static HOOKS: Hooks = hooks! {
     }
     checks { blocks: access_rules::blocks }
     exposure { widens: access_rules::widens }
+    messages { remark: |spec, _, _| access_require::remark(spec) }
 };

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::derived::derived_hooks;
-use super::{access_rules, hooks};
+use super::{access_require, access_rules, hooks};
 use crate::export::{Export, Exported};
 use crate::generated::access_policy::KIND;
 use crate::json::{items, text};
@@ -25,7 +25,7 @@ pub static HOOKS: Hooks = hooks! {
     }
     checks { blocks: access_rules::blocks }
     exposure { widens: access_rules::widens }
-    messages { remark: |spec, _, parents| remark(spec, "", parents) }
+    messages { remark: |spec, _, parents| access_require::remark(spec).or_else(|| remark(spec, "", parents)) }
 };
 
 /// An empty duration stands for that of the application.

@@ -6,6 +6,7 @@ pub mod access_application;
 pub mod access_group;
 pub(crate) mod access_identity_provider;
 pub mod access_policy;
+pub mod access_require;
 mod access_rules;
 pub(crate) mod access_service_token;
 pub(crate) mod api_token;

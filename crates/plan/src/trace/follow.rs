@@ -132,7 +132,7 @@ impl<'f> Public<'f> {
             if self.denies_all
                 && let Some(link) = trace.links.iter_mut().find(|link| link.step == Step::Access)
             {
-                deny_all(link);
+                deny_all(link, login.unmeetable.as_deref().unwrap_or(NO_POLICY));
             }
             // A Service that is scaled to zero may start at any time.
             let is_passable = trace
@@ -202,7 +202,7 @@ fn confirm_undeclared(links: &mut [Link]) {
 }
 
 /// A login without any policy is meant to close a part of a host, but not all of it.
-fn deny_all(link: &mut Link) {
+fn deny_all(link: &mut Link, why: &str) {
     match link.found.take() {
         Some(found) if found.finding.reason == Reason::NoAccessPolicy => {
             let health = Health::down(Reason::NoAccessPolicy, &found.message);
@@ -210,7 +210,7 @@ fn deny_all(link: &mut Link) {
         }
         found => {
             link.found = found;
-            link.health = link.health.clone().or_worse([Health::down(Reason::NoAccessPolicy, NO_POLICY)]);
+            link.health = link.health.clone().or_worse([Health::down(Reason::NoAccessPolicy, why)]);
         }
     }
 }

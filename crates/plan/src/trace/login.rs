@@ -18,8 +18,10 @@ pub(super) struct Login {
     pub(super) access: Access,
     pub(super) entry: Entry,
     pub(super) link: Option<Link>,
-    /// Whether the application denies every request because it has no policy.
+    /// Whether the application denies every request because it has no policy, or none that anybody can meet.
     pub(super) lacks_policy: bool,
+    /// The warning for a policy that nobody can meet.
+    pub(super) unmeetable: Option<String>,
     /// The application, with the cause, if it asks for a login that visitors do not pass.
     pub(super) bypassed: Option<(MemberId, Reason, String)>,
     /// A mistake that the application's own status does not name, with the object that has it.
@@ -34,6 +36,7 @@ impl Login {
         entry: Entry::Public,
         link: None,
         lacks_policy: false,
+        unmeetable: None,
         bypassed: None,
         advice: None,
         admission: String::new(),
@@ -209,7 +212,8 @@ pub(super) fn of_admission(
             (login.access, login.entry) = (Access::Unknown, Entry::Unknown);
         }
         Protection::KeepsStrangersOut => {
-            login.lacks_policy = !application.has_policy;
+            login.lacks_policy = !application.has_policy || admission.locks_out();
+            login.unmeetable.clone_from(&admission.unmeetable);
             login.advice = missing_bypass(context, application);
             if context.host.starts_with('*') && context.audiences.is_none() {
                 remark = "its wildcard covers one level of names, but that of DNS covers all";
@@ -221,6 +225,7 @@ pub(super) fn of_admission(
     if !application.has_policy {
         health = health.or_worse([State::Warning.because(NO_POLICY)]);
     }
+    health = health.or_worse(admission.unmeetable.iter().map(|why| State::Warning.because(why)));
     if health.state == State::Ok {
         let state = if admission.entry == Entry::Unknown { State::Unchecked } else { State::Ok };
         health = state.because(remark);
@@ -306,7 +311,8 @@ mod tests {
             (Some(true), Entry::Public, false, false, AsItsPoliciesSay),
             (Some(true), Entry::Unknown, false, false, AsItsPoliciesSay),
         ] {
-            let admission = Admission { entry, access: entry.access(), why: String::new(), is_open };
+            let admission =
+                Admission { entry, access: entry.access(), why: String::new(), is_open, unmeetable: None };
             assert_eq!(
                 Protection::of(is_proxied, &admission, is_open_on_purpose),
                 expected,

@@ -91,16 +91,23 @@ pub(super) struct Admission {
     pub(super) why: String,
     /// Whether strangers get through a policy that looks as if it kept them out.
     pub(super) is_open: bool,
+    /// The warning for its first policy that nobody can meet.
+    pub(super) unmeetable: Option<String>,
 }
 
 impl Admission {
     fn new(entry: Entry, access: Access, policy: &Policy, effect: &str) -> Self {
         let is_open = entry < Entry::Unknown && policy.decision != Decision::Bypass;
-        Self { entry, access, why: format!("{} {effect}", policy.title), is_open }
+        Self { entry, access, why: format!("{} {effect}", policy.title), is_open, unmeetable: None }
     }
 
     const fn closed(entry: Entry) -> Self {
-        Self { entry, access: Access::Protected, why: String::new(), is_open: false }
+        Self { entry, access: Access::Protected, why: String::new(), is_open: false, unmeetable: None }
+    }
+
+    /// Whether every request is denied although a policy is meant to match some.
+    pub(super) fn locks_out(&self) -> bool {
+        self.entry == Entry::Nobody && self.unmeetable.is_some()
     }
 
     fn unknown(policy: &Policy) -> Self {
@@ -181,12 +188,21 @@ fn without_login<'p>(policy: &'p Policy, matched: Matched, inside: &mut Stranger
 pub(super) fn admission(policies: &Policies, directory: &dyn Directory) -> Admission {
     let (mut anonymous, mut logged_in) = (Strangers::new(None, directory), logged_in(policies, directory));
     let mut inside = Strangers::inside(directory);
+    let (mut everybody, mut unmeetable) = (Strangers::and_users(directory), None);
     let mut most_open = Admission::closed(Entry::Nobody);
     for listed in &policies.listed {
         let policy = match listed {
             Listed::Own(policy) => Some(policy),
             Listed::Reusable(reference) => directory.policy(reference),
         };
+        if let Some(policy) = policy
+            && let Some((why, is_in_group)) = everybody.contradiction(&policy.rules)
+        {
+            let place = if is_in_group { "in a group that it needs, " } else { "" };
+            unmeetable
+                .get_or_insert_with(|| format!("{} applies to nobody, because {place}{why}", policy.title));
+            continue;
+        }
         let next = match policy {
             Some(policy) if policy.decision == Decision::Deny => {
                 // The first policy that matches a user decides.
@@ -200,11 +216,15 @@ pub(super) fn admission(policies: &Policies, directory: &dyn Directory) -> Admis
                 access: Access::Unknown,
                 why: "one of its policies is not in this cluster, and may be a bypass".to_owned(),
                 is_open: false,
+                unmeetable: None,
             },
         };
         if (next.entry, next.access) < (most_open.entry, most_open.access) {
             most_open = next;
         }
     }
-    most_open
+    if most_open.entry == Entry::Nobody {
+        unmeetable = unmeetable.map(|why| format!("every request is denied: {why}"));
+    }
+    Admission { unmeetable, ..most_open }
 }

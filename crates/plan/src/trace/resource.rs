@@ -221,7 +221,7 @@ impl ResourceFacts {
         let is_covered = |name: &str| application.addresses.iter().any(|address| split(address).0 == name);
         [before, after].into_iter().flatten().any(|other| match other.proxying() {
             Some((host, _)) => is_covered(host),
-            None => other.may_open_login(),
+            None => other.may_affect_login(),
         })
     }
 
@@ -237,16 +237,16 @@ impl ResourceFacts {
     pub fn may_affect_logins(before: Option<&Self>, after: Option<&Self>) -> bool {
         fn part(facts: Option<&ResourceFacts>) -> (Option<(&str, bool)>, Option<&Details>) {
             let Some(facts) = facts else { return (None, None) };
-            (facts.proxying(), facts.may_open_login().then_some(&facts.details))
+            (facts.proxying(), facts.may_affect_login().then_some(&facts.details))
         }
         part(before) != part(after)
     }
 
-    /// Whether it is a policy, a group or a provider through which a stranger may enter.
-    fn may_open_login(&self) -> bool {
+    /// Whether it is a policy, a group or a provider through which a stranger may enter, or that may keep everybody out.
+    fn may_affect_login(&self) -> bool {
         match &self.details {
-            Details::Policy(_, policy) => policy.rules.may_be_open(),
-            Details::Group(_, rules) => rules.may_be_open(),
+            Details::Policy(_, policy) => policy.rules.may_cause_warning(),
+            Details::Group(_, rules) => rules.may_cause_warning(),
             Details::Provider(_, method) => *method != LoginMethod::Closed,
             _ => false,
         }

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
+use kinds::hooks::access_require::{Unmeetable, unmeetable};
 use kinds::json::{as_items, as_text};
 use serde_json::Value;
 
@@ -132,6 +133,8 @@ pub(super) struct Rules {
     include: Vec<Selector>,
     require: Vec<Selector>,
     exclude: Vec<Selector>,
+    /// Set if they contradict each other.
+    unmeetable: Option<Unmeetable>,
 }
 
 /// Finds what rules refer to. `None` means that it is not known.
@@ -170,14 +173,25 @@ enum GroupStep<'r> {
     Judge(&'r Reference, &'r Rules),
 }
 
+/// How far the visitors are among those that rules name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Named {
+    Never,
+    /// Some of them use a network or a device that a rule names.
+    ByAddress,
+    /// They are all visitors, so some of them meet any one rule.
+    Always,
+}
+
 /// The strangers who have logged in with one method, or who have not logged in.
 pub(super) struct Strangers<'r> {
     method: Option<LoginMethod>,
-    /// Whether some of them use a network or a device that a rule names.
-    may_be_inside: bool,
+    named: Named,
     lookup: &'r dyn Lookup,
     /// Who of them is in each group that was judged so far.
     groups: BTreeMap<&'r Reference, Matched>,
+    /// For each of those groups that is empty because of a contradiction, that contradiction.
+    unmeetable: BTreeMap<&'r Reference, Unmeetable>,
 }
 
 impl Rules {
@@ -191,7 +205,7 @@ impl Rules {
             selectors.shrink_to_fit();
             selectors
         });
-        Self { include, require, exclude }
+        Self { include, require, exclude, unmeetable: unmeetable(spec) }
     }
 
     pub(super) fn groups(&self) -> impl Iterator<Item = &Reference> {
@@ -213,9 +227,11 @@ impl Rules {
         !self.exclude.is_empty()
     }
 
-    /// Whether it may match a stranger.
-    pub(super) fn may_be_open(&self) -> bool {
-        self.include.iter().any(|selector| !matches!(selector, Selector::Address | Selector::Named))
+    /// Whether it may match a stranger, or can match nobody.
+    pub(super) fn may_cause_warning(&self) -> bool {
+        self.unmeetable.is_some()
+            || self.groups().next().is_some()
+            || self.include.iter().any(|selector| !matches!(selector, Selector::Address | Selector::Named))
     }
 
     /// Returns the first public mail provider that it includes.
@@ -229,12 +245,34 @@ impl Rules {
 
 impl<'r> Strangers<'r> {
     pub(super) fn new(method: Option<LoginMethod>, lookup: &'r dyn Lookup) -> Self {
-        Self { method, may_be_inside: false, lookup, groups: BTreeMap::new() }
+        Self { method, named: Named::Never, lookup, groups: BTreeMap::new(), unmeetable: BTreeMap::new() }
     }
 
     /// Those who have not logged in, but may use a network or a device that a rule names.
     pub(super) fn inside(lookup: &'r dyn Lookup) -> Self {
-        Self { may_be_inside: true, ..Self::new(None, lookup) }
+        Self { named: Named::ByAddress, ..Self::new(None, lookup) }
+    }
+
+    /// All visitors, including the users that rules name.
+    pub(super) fn and_users(lookup: &'r dyn Lookup) -> Self {
+        Self { named: Named::Always, ..Self::new(None, lookup) }
+    }
+
+    /// Returns the contradiction that keeps all of them from matching, and whether a group has it instead of the `rules`.
+    pub(super) fn contradiction(&mut self, rules: &'r Rules) -> Option<(Unmeetable, bool)> {
+        if self.matched_by(rules) != Matched::Nobody {
+            return None;
+        }
+        Some((self.cause(rules)?, rules.unmeetable.is_none()))
+    }
+
+    /// Returns the contradiction in rules that match nobody, or in a group that they need.
+    fn cause(&self, rules: &Rules) -> Option<Unmeetable> {
+        let of_group = |selector: &Selector| match selector {
+            Selector::Group(group) => self.unmeetable.get(group).copied(),
+            _ => None,
+        };
+        rules.unmeetable.or_else(|| rules.require.iter().chain(&rules.include).find_map(of_group))
     }
 
     /// Judges each group once, after the groups that it names. Any namespace can write groups, so the walk keeps its own stack.
@@ -253,6 +291,9 @@ impl<'r> Strangers<'r> {
                 GroupStep::Judge(group, rules) => {
                     let matched = self.judge(rules);
                     self.groups.insert(group, matched);
+                    if let (Matched::Nobody, Some(cause)) = (matched, self.cause(rules)) {
+                        self.unmeetable.insert(group, cause);
+                    }
                 }
             }
         }
@@ -269,6 +310,9 @@ impl<'r> Strangers<'r> {
 
     /// One rule of `include` is enough, but all of `require` and none of `exclude` must match.
     fn judge(&self, rules: &Rules) -> Matched {
+        if rules.unmeetable.is_some() {
+            return Matched::Nobody;
+        }
         let included = rules.include.iter().map(|selector| self.meeting(selector)).max();
         let required = rules.require.iter().map(|selector| self.meeting(selector));
         let not_excluded = rules.exclude.iter().map(|selector| self.meeting(selector).others());
@@ -279,8 +323,9 @@ impl<'r> Strangers<'r> {
         match (selector, self.method) {
             (Selector::Everyone, _) => Matched::All,
             (Selector::Group(group), _) => self.groups.get(group).copied().unwrap_or(Matched::Unknown),
+            _ if self.named == Named::Always => Matched::Part,
             (Selector::Place, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
-            (Selector::Address, _) if self.may_be_inside => Matched::Part,
+            (Selector::Address, _) if self.named == Named::ByAddress => Matched::Part,
             // A one-time PIN has no second factor.
             (Selector::Assurance, Some(own)) if own != LoginMethod::PIN => Matched::Part,
             (Selector::LoginMethod(provider), Some(own)) => match self.lookup.login_method(provider) {

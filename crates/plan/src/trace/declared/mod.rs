@@ -104,7 +104,7 @@ impl Facts {
     }
 }
 
-/// Returns the warning for each of these applications that lets strangers in, as far as the `resources` show.
+/// Returns the warning for each of these applications that lets strangers in or has a policy that nobody can meet, as far as the `resources` show.
 #[must_use]
 pub fn login_warnings<'m>(
     resources: &[Arc<ResourceFacts>],
@@ -124,7 +124,7 @@ pub fn login_warnings<'m>(
         match hosts.find(|host| is_proxied.get(host) == Some(&false)) {
             Some(host) if admission.entry != Entry::Public => Some(unproxied_warning(host)),
             _ if admission.is_open && !application.is_open_on_purpose => Some(open_warning(&admission)),
-            _ => None,
+            _ => admission.unmeetable,
         }
     };
     applications.filter_map(|id| Some((id.clone(), warning(id)?))).collect()

@@ -334,7 +334,13 @@ fn addresses(object: &Value) -> BTreeMap<String, Vec<String>> {
 /// Returns an application as it acts at the paths of an override.
 fn overridden(application: &Application, pattern: &str) -> Arc<Application> {
     let why = format!("an override of its destination makes {pattern:?} public");
-    let admission = Some(Admission { entry: Entry::Public, access: Access::Public, why, is_open: false });
+    let admission = Some(Admission {
+        entry: Entry::Public,
+        access: Access::Public,
+        why,
+        is_open: false,
+        unmeetable: None,
+    });
     Arc::new(Application { admission, has_policy: true, ..application.clone() })
 }
 

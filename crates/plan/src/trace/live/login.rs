@@ -64,7 +64,7 @@ pub(in crate::trace) fn judge<'f>(
     let failure = match refusal(context, cloudflare, actual) {
         Some(refusal) if !is_explained => Some(refusal),
         _ if login.lacks_policy && !declared.lacks_policy && !is_explained => {
-            Some(Failure::AdmitsNobody(if has_closed {
+            Some(Failure::AdmitsNobody(if has_closed || login.unmeetable.is_some() {
                 "its policies in Cloudflare admit nobody"
             } else {
                 "it has no policy in Cloudflare"

@@ -239,6 +239,21 @@ fn a_worker_leaves_a_placeholder_behind_and_a_record_goes_with_its_login() {
     });
 }
 
+#[test]
+fn a_require_that_nobody_can_meet_takes_a_host_down() {
+    let route = ingress("blue", "web", "kflare.dev/access: shop");
+    serving(&route, false, async |world| {
+        let requiring = |rules: &str| {
+            let spec = format!("name: Staff, decision: allow, include: [{ME}], require: [{rules}]");
+            Apply(resource("AccessPolicy", "staff", &spec))
+        };
+        let findings = plan_of(world, &requiring("{geo: {countryCode: DE}}, {geo: {countryCode: FR}}")).await;
+        assert_eq!(failing(&findings, ""), [Down], "{}", view(&findings));
+        assert!(view(&findings).contains("AccessGroup"), "{}", view(&findings));
+        assert_eq!(failing(&plan_of(world, &requiring("{geo: {countryCode: DE}}")).await, ""), []);
+    });
+}
+
 fn serving_both(test: impl AsyncFnOnce(&mut World)) {
     in_world(options(), async |world| {
         serve_both(world, "").await;

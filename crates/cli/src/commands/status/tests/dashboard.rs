@@ -71,6 +71,24 @@ fn a_login_from_the_dashboard_counts_in_a_cluster_without_applications() {
 }
 
 #[test]
+fn a_require_that_nobody_can_meet_counts_as_no_policy() {
+    let requiring = "require: [{geo: {countryCode: DE}}, {geo: {countryCode: FR}}]";
+    let unmeetable = format!("{{name: Both, decision: allow, include: [{{everyone: {{}}}}], {requiring}}}");
+    let application = |policies: &str| {
+        resource("AccessApplication", "web", &format!("domain: web.example.com, policies: [{policies}]"))
+            + "settle\n"
+    };
+    let down = fails(&["kflare_host_down Ingress NoAccessPolicy"], "require names different countries");
+    assert_verdict(&application(&unmeetable), down);
+    let others = "{name: Me, decision: allow, include: [{email: {email: me@example.com}}]}";
+    let named = "applies to nobody";
+    assert_verdict(
+        &application(&format!("{unmeetable}, {others}")),
+        Expected { checked: named, ..warns(named) },
+    );
+}
+
+#[test]
 fn a_token_without_access_gets_one_line_and_no_warning_in_such_a_cluster() {
     let without_permission =
         "cf token permissions \"DNS Edit,Zone Read,Cloudflare Tunnel Edit,Account Settings Read\"";
