@@ -92,7 +92,7 @@ spec:
                 - message: "default: goes with mode override_origin; set it for that mode, and for no other"
                   rule: "(self.mode == 'override_origin') == has(self.default)"
               cache:
-                description: "`true` makes matching responses eligible for caching, and `false` bypasses the cache."
+                description: "`true` makes matching responses eligible for caching, and `false` bypasses the cache. A bypass comes after the other rules of its `priority`, so that it wins."
                 type: boolean
               cacheKey:
                 description: The parts of a request that select the cached response.
@@ -382,7 +382,7 @@ spec:
                 - message: "position: set exactly one of before and after"
                   rule: has(self.before) != has(self.after)
               priority:
-                description: Order among kflare's rules in the same zone and phase, across all namespaces. Lower values come first, and unset means 0. Rules with the same priority are ordered by namespace, then name.
+                description: Order among kflare's rules in the same zone and phase, across all namespaces. Lower values come first, and unset means 0. Rules with the same priority are ordered by namespace, then name, with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648

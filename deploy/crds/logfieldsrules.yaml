@@ -105,7 +105,7 @@ spec:
                 - message: "position: set exactly one of before and after"
                   rule: has(self.before) != has(self.after)
               priority:
-                description: Order among kflare's rules in the same zone and phase, across all namespaces. Lower values come first, and unset means 0. Rules with the same priority are ordered by namespace, then name.
+                description: Order among kflare's rules in the same zone and phase, across all namespaces. Lower values come first, and unset means 0. Rules with the same priority are ordered by namespace, then name, with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648

@@ -123,6 +123,9 @@ pub struct Ruleset {
     /// Whether the rules are exceptions to those of another kind in the phase.
     #[serde(default)]
     pub exempts: bool,
+    /// The values that make a rule come last among those of its priority, as (JSON pointer in the rule, JSON).
+    #[serde(default)]
+    pub comes_last: Vec<(String, String)>,
     /// JSON pointer to a value that only one rule of the entry point may have.
     pub exclusive: Option<String>,
 }

@@ -39,6 +39,11 @@ pub(crate) static KIND: Kind = Kind {
         action: None,
         deletes_emptied: false,
         exempts: false,
+        comes_last: &[
+            ("/action_parameters/no-store/operation", "\"set\""),
+            ("/action_parameters/no-cache/operation", "\"set\""),
+            ("/action_parameters/private/operation", "\"set\""),
+        ],
         exclusive: None,
     }),
     routes: Routes {

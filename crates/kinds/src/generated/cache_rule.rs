@@ -39,6 +39,7 @@ pub(crate) static KIND: Kind = Kind {
         action: Some("set_cache_settings"),
         deletes_emptied: false,
         exempts: false,
+        comes_last: &[("/action_parameters/cache", "false")],
         exclusive: None,
     }),
     routes: Routes {

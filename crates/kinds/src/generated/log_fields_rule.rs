@@ -39,6 +39,7 @@ pub(crate) static KIND: Kind = Kind {
         action: Some("log_custom_field"),
         deletes_emptied: false,
         exempts: false,
+        comes_last: &[],
         exclusive: None,
     }),
     routes: Routes {

@@ -39,6 +39,7 @@ pub(crate) static KIND: Kind = Kind {
         action: Some("execute"),
         deletes_emptied: true,
         exempts: false,
+        comes_last: &[],
         exclusive: Some("/action_parameters/id"),
     }),
     routes: Routes {

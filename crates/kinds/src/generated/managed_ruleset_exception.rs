@@ -39,6 +39,7 @@ pub(crate) static KIND: Kind = Kind {
         action: Some("skip"),
         deletes_emptied: true,
         exempts: true,
+        comes_last: &[],
         exclusive: None,
     }),
     routes: Routes {

@@ -43,6 +43,7 @@ pub(crate) static KIND: Kind = Kind {
         action: Some("rewrite"),
         deletes_emptied: false,
         exempts: false,
+        comes_last: &[],
         exclusive: None,
     }),
     routes: Routes {

@@ -231,6 +231,9 @@ pub struct Ruleset {
     pub deletes_emptied: bool,
     /// Whether the rules are exceptions to those of another kind in the phase, which they must precede.
     pub exempts: bool,
+    /// In a phase whose last matching rule wins: the values with which a rule protects, as (JSON pointer in the rule, JSON).
+    /// Such a rule follows the others of its priority.
+    pub comes_last: &'static [(&'static str, &'static str)],
     /// JSON pointer to a value that only one rule of the entry point may have. A second rule reports
     /// [`super::Identity::conflict`].
     pub exclusive: Option<&'static str>,

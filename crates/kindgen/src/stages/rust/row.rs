@@ -147,7 +147,9 @@ fn issued(issued: &Issued) -> Code {
 fn ruleset(ruleset: &Ruleset) -> Code {
     let only = ruleset.phase.iter().map(|phase| (String::new(), phase.clone()));
     let phases: Vec<_> = only.chain(ruleset.phases.iter().cloned()).collect();
-    literal!(ruleset => Ruleset { phases: phases.code(), phase_field, action, deletes_emptied, exempts, exclusive })
+    literal!(ruleset => Ruleset {
+        phases: phases.code(), phase_field, action, deletes_emptied, exempts, comes_last, exclusive,
+    })
 }
 
 fn singleton(whole: &Singleton) -> Code {

@@ -7,6 +7,7 @@ use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
+use kinds::table::Parents;
 use serde_json::{Value, json};
 
 use super::exception::is_exception;
@@ -25,7 +26,10 @@ const APPLIED_PRIORITY: &str = "appliedPriority";
 pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
     let Some(target) = Target::of(snapshot) else { return };
     steps.sort_by_cached_key(|(id, member, step)| {
-        (kept_priority(member, step).unwrap_or(spec_priority(member)), !is_exception(member), *id)
+        let priority = kept_priority(member, step).unwrap_or(spec_priority(member));
+        // A rule that cannot be written keeps the place of what it does now.
+        let live = if matches!(step, Step::Held(_)) { member.live.seen() } else { None };
+        (priority, !is_exception(member), comes_last(member, live), *id)
     });
     let (phase, live) = (&snapshot.phase, snapshot.phase.rules());
     let indexes: BTreeMap<&str, usize> =
@@ -60,6 +64,18 @@ pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
         });
         place(target, member, step, body, diff);
     }
+}
+
+/// Whether a rule protects in a way that a later rule would undo, as a cache bypass does. Without `live`, the spec decides.
+fn comes_last(member: &Member, live: Option<&Value>) -> bool {
+    let values = member.kind.shape.ruleset().map_or(&[][..], |ruleset| ruleset.comes_last);
+    if values.is_empty() {
+        return false;
+    }
+    let wanted =
+        || (member.kind.hooks.conversion.body)(&member.object.spec, &Parents::new()).unwrap_or_default();
+    let rule = live.cloned().unwrap_or_else(wanted);
+    values.iter().any(|(pointer, json)| rule.pointer(pointer) == serde_json::from_str(json).ok().as_ref())
 }
 
 /// Adds a position to a step, or replaces the step with a move.
@@ -104,12 +120,14 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
 /// Deletes come first, because they free quota. Moves follow the writes that Cloudflare may reject, so that nothing is
 /// moved for a rejected one. An emptied entry point is deleted only if no other rule can be written to it.
 pub(super) fn first_write(calls: Vec<MemberCall<'_>>) -> Vec<MemberCall<'_>> {
-    Vec::from_iter(calls.into_iter().min_by_key(|(.., planned)| match planned.write {
+    Vec::from_iter(calls.into_iter().min_by_key(|(_, member, _, planned)| match planned.write {
         Write::Delete(_) => 0,
         Write::Update(..) => 1,
-        Write::Create(_) => 2,
-        Write::Move(_) => 3,
-        _ => 4,
+        // A bypass must be in place before the rule that it limits.
+        Write::Create(_) if comes_last(member, None) => 2,
+        Write::Create(_) => 3,
+        Write::Move(_) => 4,
+        _ => 5,
     }))
 }
 

@@ -122,7 +122,13 @@ impl<'s> Phase<'s> {
         let (resource, owners) = (self.subject.object, self.owners());
         let position = &resource["spec"]["position"];
         let rank = |resource: &Value| {
-            (resource["spec"]["priority"].as_i64().unwrap_or(0), resource["kind"] != EXCEPTION, key(resource))
+            let spec = &resource["spec"];
+            let keeps_out_of_cache = spec["cache"] == false
+                || ["noStore", "noCache", "private"]
+                    .iter()
+                    .any(|directive| spec[directive]["operation"] == "set");
+            let priority = spec["priority"].as_i64().unwrap_or(0);
+            (priority, resource["kind"] != EXCEPTION, keeps_out_of_cache, key(resource))
         };
         let is_peer =
             |other: &&Value| is_ready(other) && !is_paused(other) && other["spec"]["position"] == *position;
