@@ -13,6 +13,7 @@ use serde_json::{Map, Value};
 
 use crate::limits::PEER_SILENT_AFTER;
 use crate::model::act::{FieldDiff, HIDDEN};
+use crate::model::difference::has_been_in_sync;
 use crate::model::finding::{Remark, has_remark};
 use crate::model::hold::Hold;
 use crate::model::snapshot::Member;
@@ -75,6 +76,30 @@ pub(crate) fn note_sent(member: &mut Member) {
     let before = member.kind.inputs.iter().filter_map(|input| stored(member, input)).map(str::to_owned);
     member.progress.secret.replaced = before.collect();
     member.progress.secret.inputs_sent = true;
+}
+
+/// Gives the prediction of an updated object the digests of the secrets that Cloudflare would store and return.
+pub(crate) fn predict(member: &Member, diffs: &[FieldDiff], object: &mut Value) {
+    for secret in to_send(member, diffs).into_iter().flatten() {
+        if secret.input.returned && secret.input.fixed.is_none() {
+            put(object, &secret.wire, digest(&secret.value).into());
+        }
+    }
+}
+
+/// Fails in a dry run if a secret that Cloudflare does not change still differs after the predicted update. The message of a
+/// real run would quote an answer that Cloudflare has not given.
+pub(crate) fn ensure_changeable(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    let is_kept = |input: &&Input| {
+        member.progress.update.fields.contains(input.field)
+            && diffs.iter().any(|diff| diff.field == input.field)
+    };
+    let mut kept = member.kind.inputs.iter().filter(is_kept);
+    let Some((field, advice)) = kept.find_map(|input| Some((input.field, input.fixed?))) else {
+        return Ok(());
+    };
+    let hold = Hold::new(Reason::TerminalError, format!("spec.{field} has a new value, but {advice}"));
+    Err(Hold { is_ignored: has_been_in_sync(member), ..hold })
 }
 
 /// Returns the hash to record for a secret, if Cloudflare has it.

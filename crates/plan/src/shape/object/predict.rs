@@ -6,7 +6,7 @@ use kinds::table::{IdFormat, Update};
 use serde_json::{Map, Value};
 
 use super::rotation;
-use crate::model::{FieldDiff, Member, Part, Snapshot, Write, reading_context};
+use crate::model::{FieldDiff, Member, Part, Snapshot, Write, reading_context, secret_input};
 use crate::shape::switches;
 
 pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &str) -> Value {
@@ -41,6 +41,9 @@ pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &st
                 if let Some(field) = member.kind.field(diff.field) {
                     put(&mut object, field.wire, diff.to.clone());
                 }
+            }
+            if call.form.is_some() {
+                secret_input::predict(member, &part.why, &mut object);
             }
             with_id(object, external)
         }

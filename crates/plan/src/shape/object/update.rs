@@ -91,6 +91,9 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
         upload::ensure_may_bind(member, &Upload::default(), live)?;
     }
     sharing::ensure_specs_agree(id, member, &diffs)?;
+    if snapshot.deletions.simulated.is_some() {
+        secret_input::ensure_changeable(member, &diffs)?;
+    }
     ensure_update_applied(member, &diffs)?;
     if !policy::is_observed(member) {
         ensure_not_blocked(task, live, &diffs)?;

@@ -85,3 +85,26 @@ fn no_plan_status_or_event_has_the_value_of_a_secret() {
         assert!(world.cloudflare.objects_of("logpush-job")[0].json.to_string().contains("covert-key"));
     });
 }
+
+#[test]
+fn a_new_secret_is_an_ordinary_change_unless_cloudflare_keeps_the_old_one() {
+    in_world(Options::default(), async |world| {
+        apply(world, &samples());
+        run(world).await;
+        run(world).await;
+        for (old, new, changed) in [
+            ("replace-", "rotated-", "LogpushJob"),
+            ("r2://logs/", "r2://archive/", "LogpushJob"),
+            ("alerts.example.com", "pager.example.com", ""),
+        ] {
+            let findings = ask(world, Ask::apply(&samples().replace(old, new))).await.unwrap();
+            let text = text::render(&findings, Style::default());
+            let is_changed = |kind| {
+                findings.objects.iter().any(|object| object.member.kind == kind && object.is_changed())
+            };
+            assert!(changed.is_empty() || is_changed(changed), "{text}");
+            assert!(!text.contains("Cloudflare accepted") && !text.contains("Cloudflare stores"), "{text}");
+            assert_eq!(text.contains("does not change the URL of a webhook"), changed.is_empty(), "{text}");
+        }
+    });
+}
