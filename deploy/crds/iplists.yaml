@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An IPList is a list of IP addresses and ranges that rule expressions can use as `$name`. Cloudflare replaces the items asynchronously and all at once. `Ready` is true when the list holds exactly the items in the spec.
+        description: An IPList is a list of IP addresses and ranges that rule expressions can use as `$name`. Cloudflare replaces the items asynchronously and all at once. `Ready` is true when the list holds exactly the items in the spec. Without `items`, another tool can fill the list.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."
@@ -80,7 +80,7 @@ spec:
                 maxLength: 500
                 type: string
               items:
-                description: The addresses and ranges. kflare removes any other item, so omitting this field empties the list. A list with items is not adopted without it. Order and notation do not matter, and an address may appear only once in any notation.
+                description: The addresses and ranges. kflare removes any other item. If this has never been set, kflare leaves the items alone. Order and notation do not matter, and an address may appear only once in any notation.
                 items:
                   properties:
                     comment:

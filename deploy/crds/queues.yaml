@@ -79,7 +79,7 @@ spec:
                 minimum: 0
                 type: integer
               messageRetentionPeriod:
-                description: Seconds for which a message is kept if it is not consumed. The default depends on the account's plan.
+                description: Seconds for which a message is kept if it is not consumed. The default depends on the account's plan. While the queue has messages, a shorter period needs a confirmation (docs/deletion.md#confirm-an-expiry).
                 format: int32
                 maximum: 1209600
                 minimum: 60

@@ -185,7 +185,7 @@ spec:
                       description: The objects and uploads that the rule applies to.
                       properties:
                         prefix:
-                          description: The start of their keys. The empty string selects the whole bucket.
+                          description: The start of their keys. The empty string selects the whole bucket, so a deletion in an existing bucket then needs a confirmation (docs/deletion.md#confirm-an-expiry).
                           maxLength: 1024
                           type: string
                       required:

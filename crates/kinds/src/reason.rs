@@ -205,7 +205,7 @@ reasons! {
     /// An update would destroy a part of the object that the spec cannot restore, such as a policy that exists only within
     /// an Access application. Add it to the spec, or delete it in Cloudflare. Or a rollback of the CRDs has removed fields
     /// from the spec: upgrade them, and apply the manifest again. Or the write would drop a restriction of an adopted
-    /// object, or delete stored data at once: the message says how to confirm that.
+    /// object, or make stored data expire: the message says how to confirm that.
     UpdateBlocked => Look,
     /// The source of a DNSRecord's content is missing or has no address, or a DNSPublisher cannot list one of its sources.
     /// Existing records stay. On a published object, it means that the object has lost its address.

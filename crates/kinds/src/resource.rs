@@ -172,6 +172,14 @@ impl Resource {
         self.status.get("observedGeneration").and_then(Value::as_i64)
     }
 
+    /// Whether the user has confirmed that data expires at this age or date. The annotation names the value, so that it
+    /// confirms no later edit.
+    #[must_use]
+    pub fn confirms_expiry(&self, value: &str) -> bool {
+        let confirmed = self.annotation(names::CONFIRM_EXPIRY).unwrap_or_default();
+        confirmed.split(',').any(|entry| entry.trim() == value)
+    }
+
     /// Names of the spec fields that kflare has written to Cloudflare (`status.appliedFields`).
     #[must_use]
     pub fn applied_fields(&self) -> BTreeSet<&str> {

@@ -29,6 +29,7 @@ pub(crate) fn run(input: &[u8]) {
             from: part,
             to: part,
             is_adoption: true,
+            is_edit: true,
             now: Default::default(),
         };
         let _ = ((kind.hooks.checks.blocks)(&update), (kind.hooks.exposure.widens)(field, part, part, wire));

@@ -56,7 +56,7 @@ excuses! {
     EmptiedList: "a namespace that was kept out removed the last redirects from its own list",
     RefusedRoute: "a route got no rule for a host that another namespace asks for, and said so in a Warning",
     Disabled: "a disabled resource was Ready while a resource that it refers to was not",
-    BlockedAdoption: "an adoption was refused, because it would remove items or conditions that the spec omits",
+    BlockedAdoption: "an adoption was refused, because it would remove conditions that the spec omits",
     OmittedField: "a field that the spec omits had a value that kflare had not set for this resource",
     // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",

@@ -103,8 +103,14 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: None,
     holds_data: false,
-    loses: None,
-    contents: &[],
+    loses: Some("the items that were added outside kflare"),
+    contents: &[Contents {
+        read: ContentsRead::List,
+        path: "/accounts/{parent}/rules/lists/{id}/items",
+        at: "",
+        empty: &[],
+        optional: false,
+    }],
     open_to_account: false,
     must_be_read: false,
     list_name: Some("name"),
@@ -165,7 +171,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "items",
             wire: "/items",
-            unset: WhenUnset::Required,
+            unset: WhenUnset::Unmanaged { clear: "[]" },
             initial: None,
             immutable: false,
             own_call: Some(OwnCall {

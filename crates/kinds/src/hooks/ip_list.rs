@@ -9,13 +9,13 @@ use super::derived::derived_hooks;
 use super::hooks;
 use crate::generated::ip_list::KIND;
 use crate::json::{items, text};
-use crate::table::{FieldUpdate, Hooks, Parents, SpecError, invalid};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 /// The hooks for IPList.
 pub static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical }
-    checks { incompatible: |wire| other_type(wire, IP), blocks }
+    checks { incompatible: |wire| other_type(wire, IP) }
 };
 
 /// Cloudflare's `kind` of an IP list. Lists of hostnames, ASNs and redirects share its endpoints and names.
@@ -40,15 +40,6 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     }
     let (name, description) = (text(spec, "name"), text(spec, "description"));
     Ok(json!({ "name": name, "kind": IP, "description": description, "items": normalized }))
-}
-
-/// Holds back an adoption that would empty the list only because the spec does not mention its items.
-fn blocks(update: &FieldUpdate<'_>) -> Option<String> {
-    let is_omitted = update.field == "items" && update.resource.spec["items"].is_null();
-    (update.is_adoption && is_omitted).then(|| {
-        "the adopted list has items, which the spec omits; copy spec.items from `kflare export`, or set it to [] to remove them"
-            .to_owned()
-    })
 }
 
 // Cloudflare stores an empty description or comment as null.

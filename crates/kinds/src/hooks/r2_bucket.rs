@@ -144,23 +144,84 @@ fn ages(rule: &Value) -> impl Iterator<Item = u64> {
     all.filter_map(|it| it["condition"]["maxAge"].as_u64())
 }
 
-/// Holds back a rule whose date or age is probably a mistake, unless it is confirmed or Cloudflare already has it.
-fn blocks(&FieldUpdate { resource, from, to, now, .. }: &FieldUpdate<'_>) -> Option<String> {
-    // The annotation names the value rather than the rule, so that it confirms no later edit.
-    let confirmed = resource.annotation(CONFIRM_EXPIRY).unwrap_or_default();
-    let is_confirmed = |value: &str| confirmed.split(',').any(|it| it.trim() == value);
-    as_items(to).iter().find_map(|rule| {
-        let is_new = |age: &u64| !as_items(from).iter().flat_map(ages).any(|old| old == *age);
-        let is_odd = |age: &u64| *age < DAY_SECONDS && !age.is_multiple_of(HOUR_SECONDS) && !is_confirmed(&age.to_string());
-        let date = deletion(rule).map(|it| &it["date"]).filter(|it| time(it).is_some_and(|date| date <= now));
-        let (value, problem) = if let Some(age) = ages(rule).filter(is_new).find(is_odd) {
-            (age.to_string(), format!("maxAge {age} counts seconds; write {} for {age} days", age * DAY_SECONDS))
-        } else {
-            let date = date?.as_str().filter(|it| !is_confirmed(it) && !expires(from, &json!([rule])).is_empty())?;
-            (date.to_owned(), "its date has passed, so it would delete all existing and future objects that it matches; correct the date, or use an age".to_owned())
-        };
-        Some(format!("spec.lifecycle rule {} is not written: {problem}; if you mean it, annotate the R2Bucket with {CONFIRM_EXPIRY}: {value:?}", rule["id"]))
+/// Why a lifecycle rule is probably a mistake.
+struct Doubt {
+    /// The value of the annotation that confirms it.
+    confirmation: String,
+    problem: String,
+}
+
+/// Holds back a rule that is probably a mistake, unless it is confirmed or Cloudflare already has it.
+fn blocks(update: &FieldUpdate<'_>) -> Option<String> {
+    as_items(update.to).iter().find_map(|rule| {
+        let mut doubts =
+            odd_ages(update, rule).chain(past_date(update, rule)).chain(whole_bucket(update, rule));
+        let Doubt { confirmation, problem } =
+            doubts.find(|doubt| !update.resource.confirms_expiry(&doubt.confirmation))?;
+        Some(format!(
+            "spec.lifecycle rule {} is not written: {problem}; if you mean it, annotate the R2Bucket with \
+             {CONFIRM_EXPIRY}: {confirmation:?}",
+            rule["id"]
+        ))
     })
+}
+
+/// Whether a number of seconds is probably meant as days.
+fn is_odd(age: u64) -> bool {
+    age < DAY_SECONDS && !age.is_multiple_of(HOUR_SECONDS)
+}
+
+fn has_passed(condition: &Value, now: Timestamp) -> bool {
+    time(&condition["date"]).is_some_and(|date| date <= now)
+}
+
+fn odd_ages(update: &FieldUpdate<'_>, rule: &Value) -> impl Iterator<Item = Doubt> {
+    let is_new = |age: u64| !as_items(update.from).iter().flat_map(ages).any(|old| old == age);
+    ages(rule).filter(move |age| is_odd(*age) && is_new(*age)).map(|age| Doubt {
+        confirmation: age.to_string(),
+        problem: format!("maxAge {age} counts seconds; write {} for {age} days", age * DAY_SECONDS),
+    })
+}
+
+fn past_date(update: &FieldUpdate<'_>, rule: &Value) -> Option<Doubt> {
+    let condition = deletion(rule)?;
+    let problem = "its date has passed, so it would delete all existing and future objects that it matches; correct the \
+                   date, or use an age";
+    (has_passed(condition, update.now) && !expires(update.from, &json!([rule])).is_empty())
+        .then(|| Doubt { confirmation: text(condition, "date").to_owned(), problem: problem.to_owned() })
+}
+
+/// An empty prefix is what a template makes of a value that is not set.
+fn whole_bucket(update: &FieldUpdate<'_>, rule: &Value) -> Option<Doubt> {
+    if !update.is_edit || !prefix(rule).is_empty() {
+        return None;
+    }
+    let live = &canonical(update.wire)[LIFECYCLE];
+    if expires(live, &json!([rule])).is_empty() {
+        return None;
+    }
+    let condition = deletion(rule)?;
+    let age = condition["maxAge"].as_u64();
+    let value = age.map_or_else(|| text(condition, "date").to_owned(), |age| age.to_string());
+    // Such a value has been confirmed for a part of the bucket, and that annotation may still be there.
+    let was_confirmed = (age.is_some_and(is_odd) || has_passed(condition, update.now))
+        && deleting(live).any(|(_, old)| old == condition);
+    Some(Doubt {
+        confirmation: if was_confirmed { format!("all:{value}") } else { value },
+        problem: format!(
+            "its prefix is empty, so Cloudflare would delete every object in the bucket {}; set conditions.prefix",
+            due_text(condition)
+        ),
+    })
+}
+
+fn due_text(condition: &Value) -> String {
+    match condition["maxAge"].as_u64() {
+        Some(DAY_SECONDS) => "once it is 1 day old".to_owned(),
+        Some(age) if age % DAY_SECONDS == 0 => format!("once it is {} days old", age / DAY_SECONDS),
+        Some(age) => format!("once it is {age} seconds old"),
+        None => format!("from {}", text(condition, "date")),
+    }
 }
 
 /// A rule that only narrows or postpones an earlier deletion loses nothing more.
@@ -176,13 +237,7 @@ fn expires(from: &Value, to: &Value) -> Vec<String> {
             "" => "in the bucket".to_owned(),
             prefix => format!("under {prefix:?}"),
         };
-        let when = match when["maxAge"].as_u64() {
-            Some(DAY_SECONDS) => "once it is 1 day old".to_owned(),
-            Some(age) if age % DAY_SECONDS == 0 => format!("once it is {} days old", age / DAY_SECONDS),
-            Some(age) => format!("once it is {age} seconds old"),
-            None => format!("from {}", text(when, "date")),
-        };
-        format!("every object {place} {when} (lifecycle rule {})", rule["id"])
+        format!("every object {place} {} (lifecycle rule {})", due_text(when), rule["id"])
     };
     deleting(to).filter(is_new).map(describe).collect()
 }

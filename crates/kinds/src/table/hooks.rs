@@ -45,6 +45,9 @@ pub struct FieldUpdate<'u> {
     pub to: &'u Value,
     /// Whether the object was adopted, and has not matched the spec yet.
     pub is_adoption: bool,
+    /// Whether the spec asks for something new of an object that may be in use. That is false for the first writes to a new
+    /// object, and for the correction of drift.
+    pub is_edit: bool,
     /// The current time.
     pub now: Timestamp,
 }

@@ -19,7 +19,8 @@ const FLUX_ADVICE: &str =
 /// waves in reverse order, and waits for each deletion to finish. Options from Git are left alone.
 pub(crate) fn prune_last(kind: &Kind, resource: &Resource) -> Option<(&'static str, &'static str)> {
     let has = |name| resource.metadata.annotations.contains_key(name);
-    let is_needed = (kind.holds_data || kind.loses.is_some()) && has(ARGO_WAVE) && !has(ARGO_OPTIONS);
+    let is_needed =
+        (kind.holds_data || kind.loss_for(resource).is_some()) && has(ARGO_WAVE) && !has(ARGO_OPTIONS);
     is_needed.then_some((ARGO_OPTIONS, "PruneLast=true"))
 }
 

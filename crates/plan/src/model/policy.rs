@@ -213,7 +213,7 @@ pub(crate) fn protected(member: &Member) -> Option<&'static str> {
         && !is_retained(kind, object, Deletion::Delete)
         && (!settings.skips_data_protection || !member.wanted_by.is_empty())
         && !object.metadata.labels.contains_key(names::gateway::TUNNEL_LABEL);
-    if applies { kind.loses } else { None }
+    if applies { kind.loss_for(object) } else { None }
 }
 
 /// Whether Kubernetes deletes the member only because its CRD is being deleted, which says nothing about its object.

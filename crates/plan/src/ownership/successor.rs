@@ -72,7 +72,7 @@ impl Successors {
             .into_iter()
             .chain(asked_by_id(member, Some(external)))
             .chain(asked_by_name(member));
-        let is_private = kind.loses.is_some() && !kind.is_shared();
+        let is_private = kind.loss_for(object).is_some() && !kind.is_shared();
         let mut askers = BTreeMap::new();
         for other in asked.filter_map(|asked| self.0.get(&asked)).flatten() {
             if !other.is_barred || is_private && other.key.name == object.metadata.name {

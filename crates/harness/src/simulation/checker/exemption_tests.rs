@@ -245,6 +245,7 @@ fn a_reason_that_blames_a_usable_resource_or_an_absent_condition_is_detected() {
         );
         assert!(unexplained(&script).contains(&format!("stays False {reason}")), "{reason}");
     }
+    assert_refused(&[Excuse::BlockedAdoption]);
 }
 
 #[test]

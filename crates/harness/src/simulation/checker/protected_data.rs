@@ -23,6 +23,7 @@ pub(super) fn has_data(world: &World, resource: &Value, state: &Change, time: Ti
         "KVNamespace" => has("keys") || has("expired_keys"),
         "D1Database" => has("tables"),
         "Queue" => has("backlog"),
+        "IPList" => resource["spec"]["items"].is_null() && !items(object, "/items").is_empty(),
         "PagesProject" => !object["latest_deployment"].is_null(),
         "Zone" => !object["activated_on"].is_null() || object["status"] == "active",
         "EmailRoutingAddress" => !object["verified"].is_null(),

@@ -83,7 +83,8 @@ impl<'p> Probe<'p> {
 
     /// Expired keys leave a page empty although more follow, so a cursor counts too.
     fn has_no_item(&self, contents: &Contents) -> Result<bool, Doubt> {
-        let read = self.get(contents.path).map(|call| call.query("limit", PAGE_SIZE));
+        let size = if self.member.kind.contents_field().is_some() { "per_page" } else { "limit" };
+        let read = self.get(contents.path).map(|call| call.query(size, PAGE_SIZE));
         match self.response(read, Some(Paging::First))? {
             ReadResponse::Many { items, one_page } => Ok(items.is_empty() && *one_page),
             _ => Err(Doubt::Failed(unexpected_response())),

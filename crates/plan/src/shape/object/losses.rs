@@ -346,7 +346,12 @@ pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
 pub fn of_write(snapshot: &Snapshot, member: &Member, write: &Write) -> Losses {
     match write {
         Write::Delete(_) => {
-            Losses { is_empty: protected_data::is_empty(snapshot, member), ..losses(snapshot, member) }
+            let (is_empty, mut losses) =
+                (protected_data::is_empty(snapshot, member), losses(snapshot, member));
+            if !is_empty {
+                losses.objects.extend(protected_data::unmanaged_entries(member));
+            }
+            Losses { is_empty, ..losses }
         }
         Write::Update(_, body) => {
             let objects = (member.kind.upload_hooks().destroys)(body).into_iter().map(Lost::part).collect();

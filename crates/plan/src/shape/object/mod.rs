@@ -10,6 +10,7 @@ mod create;
 mod delete;
 mod displace;
 pub(super) mod entries;
+mod expiry;
 pub(crate) mod failover;
 pub(super) mod fold;
 mod identical;

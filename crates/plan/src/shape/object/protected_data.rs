@@ -7,6 +7,7 @@ use kinds::{Reason, names};
 
 use super::contents::{Doubt, Probe};
 use super::delete::object_to_delete;
+use super::lost::Lost;
 use crate::model::{
     DeleteTask, Hold, Member, NEEDS_PERMISSION, Obstacle, ReadFault, Snapshot, Step, hold_from_fault, listed,
     policy, reading_context,
@@ -28,6 +29,15 @@ fn probe(snapshot: &Snapshot, member: &Member) -> Option<Result<(), Doubt>> {
 /// Whether a read has shown that the member's object has nothing to lose.
 pub(super) fn is_empty(snapshot: &Snapshot, member: &Member) -> bool {
     matches!(probe(snapshot, member), Some(Ok(())))
+}
+
+/// Returns the entries of a list that the spec leaves to another tool, as far as the object counts them.
+pub(super) fn unmanaged_entries(member: &Member) -> Option<Lost> {
+    member.kind.loss_for(&member.object)?;
+    let field = member.kind.contents_field()?;
+    let live = member.recorded.seen().or(member.live.seen())?;
+    let count = live.pointer(field.own_call?.read?.count?)?.as_u64()?;
+    (count > 0).then(|| Lost::part((field.name, format!("added outside kflare ({count})"))))
 }
 
 /// Returns the read that [`ensure_empty`] waits for.

@@ -11,7 +11,7 @@ use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
 use super::need::Need;
 use super::rename::is_renaming;
-use super::{delete, displace, entries, identical, losses, parent_read, sub_resource};
+use super::{delete, displace, entries, expiry, identical, losses, parent_read, sub_resource};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
@@ -290,6 +290,7 @@ fn detail_need(
         .map(|path| Need::Detail(path, external.to_owned(), None))
         .or_else(|| upload::need(member, desired, live, external))
         .or_else(|| sub_resource::need(member, external))
+        .or_else(|| expiry::need(member, live, external))
         .or_else(|| sub_resource::warning_need(snapshot, member, external))?;
     let identity = &member.kind.identity;
     let needs_no_label = identity.label.is_none() || policy::is_observed(member) || member.kind.lists_hosts();

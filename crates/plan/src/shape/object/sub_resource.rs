@@ -313,8 +313,16 @@ pub(crate) fn has_operation(member: &Member) -> bool {
 
 /// Records an operation that has just started in the status, or removes one that has ended.
 pub(crate) fn record_operation(member: &Member, status: &mut Value) {
-    let Some((_, operation)) = operation(member) else { return };
+    let Some((field, operation)) = operation(member) else { return };
     if let Some(id) = &member.progress.update.operation {
+        // The entries are kflare's from now on, so they are removed if the spec drops the field before the operation ends.
+        if matches!(field.unset, WhenUnset::Unmanaged { .. }) {
+            let mut applied = as_items(&status["appliedFields"]).to_vec();
+            if !applied.contains(&json!(field.name)) {
+                applied.push(json!(field.name));
+                put(status, "/appliedFields", applied.into());
+            }
+        }
         put(status, operation.status, json!(id));
         put(status, operation.generation, json!(member.object.metadata.generation));
     } else if matches!(state(member, &operation), State::Completed | State::Failed(_) | State::None) {

@@ -8,7 +8,7 @@ use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
 
-use super::{balancing, entries, failover, renewal, rotation, sub_resource};
+use super::{balancing, entries, expiry, failover, renewal, rotation, sub_resource};
 use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
 use crate::model::snapshot::has_managed;
@@ -95,6 +95,9 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
         secret_input::ensure_changeable(member, &diffs)?;
     }
     ensure_update_applied(member, &diffs)?;
+    if let Some(step) = expiry::ensure_confirmed(member, live)? {
+        return Ok(step);
+    }
     if !policy::is_observed(member) {
         ensure_not_blocked(task, live, &diffs)?;
         private_network::ensure_may_publish(member, &desired.canonical, live)?;
@@ -115,8 +118,18 @@ fn ensure_not_blocked(task: &ApplyTask<'_>, wire: &Value, diffs: &[FieldDiff]) -
     let (Member { kind, object: resource, .. }, now) = (task.member, task.now);
     let is_adoption = policy::is_adopted(kind, resource)
         && (!has_managed(kind, resource) || task.member.recorded_id() != kind.id_of(wire));
+    let is_edit = expiry::is_edit(task.member, wire);
     let why = diffs.iter().find_map(|FieldDiff { field, from, to }| {
-        (kind.hooks.checks.blocks)(&FieldUpdate { resource, wire, field, from, to, is_adoption, now })
+        (kind.hooks.checks.blocks)(&FieldUpdate {
+            resource,
+            wire,
+            field,
+            from,
+            to,
+            is_adoption,
+            is_edit,
+            now,
+        })
     });
     why.map_or(Ok(()), |why| Err(Hold::new(Reason::UpdateBlocked, why)))
 }

@@ -1,5 +1,7 @@
-//! Tests the warnings about buckets that become public or lose objects.
+//! Tests the warnings about buckets that become public, and about stores that lose data.
 
+use super::clusters::{perform, with_runner};
+use super::visitors::resource;
 use super::*;
 
 fn manifests(prefix: &str, enabled: bool, tls: &str) -> String {
@@ -26,7 +28,10 @@ fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
         for (prefix, enabled, tls) in
             [("tmp/", true, "1.2"), ("tmp/a", false, "1.2"), ("", true, "1.2"), ("", true, "1.3")]
         {
-            let manifests = manifests(prefix, enabled, tls);
+            let confirmed =
+                "name: it, annotations: {kflare.dev/confirm-expiry: '604800'}}\nspec: {accountRef";
+            let manifests =
+                manifests(prefix, enabled, tls).replace("name: it}\nspec: {accountRef", confirmed);
             let mut findings = ask(world, Ask::apply(&manifests)).await.unwrap();
             findings.refuse_data_loss();
             shown.extend(
@@ -65,5 +70,44 @@ fn a_plan_says_when_the_r2_dev_address_is_turned_on() {
             apply(world, &bucket.replace("true", "false"));
             run(world).await;
         }
+    });
+}
+
+#[test]
+fn a_plan_shows_that_an_expiry_waits_for_its_confirmation() {
+    with_runner("", async |runner| {
+        let queue = |seconds: u32| {
+            resource("Queue", "jobs", &format!("name: jobs, messageRetentionPeriod: {seconds}"))
+        };
+        let (before, after) =
+            (manifests("tmp/", false, "1.2") + &queue(7200), manifests("", false, "1.2") + &queue(60));
+        let waits = async |world: &World| {
+            let text = text::render(&ask(world, Ask::apply(&after)).await.unwrap(), Style::default());
+            ["604800", "60"].map(|value| text.contains(&format!("confirm-expiry: {value:?}")))
+        };
+        assert_eq!(waits(&runner.world).await, [false, false], "both are new");
+        apply(&runner.world, &before);
+        perform(runner, "settle").await;
+        assert_eq!(waits(&runner.world).await, [true, false], "the queue is empty");
+        perform(runner, "cf set queue jobs backlog=5").await;
+        assert_eq!(waits(&runner.world).await, [true, true]);
+    });
+}
+
+#[test]
+fn a_plan_shows_the_loss_of_items_that_another_tool_has_added() {
+    with_runner("", async |runner| {
+        let list = resource("IPList", "blocked", "name: blocked");
+        apply(&runner.world, &list);
+        perform(runner, "settle").await;
+        perform(runner, r#"cf set list blocked {"items": [{"ip": "198.51.100.9"}]}"#).await;
+        assert_eq!(ask(&runner.world, Ask::apply(&list)).await.unwrap().counts().calls, 0);
+        let text = text::render(&ask(&runner.world, Ask::delete(&list)).await.unwrap(), Style::default());
+        assert!(text.contains("would destroy the items that were added outside kflare"), "{text}");
+        perform(runner, "annotate iplist/blocked kflare.dev/deletion-policy=delete\nsettle").await;
+        let mut findings = ask(&runner.world, Ask::delete(&list)).await.unwrap();
+        findings.refuse_data_loss();
+        let text = text::render(&findings, Style::default());
+        assert!(text.contains("added outside kflare (1)") && text.contains("--fail-on-data-loss"), "{text}");
     });
 }

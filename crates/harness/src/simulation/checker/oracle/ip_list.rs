@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::Subject;
 use super::model::{Draw, Model, same};
-use crate::simulation::excuses::Excuse;
 use crate::simulation::object::{items, text};
 
 /// Addresses, each in two notations.
@@ -33,13 +32,7 @@ pub(super) const IP_LIST: Model = Model {
     draw,
     matches,
     explains: |subject, reason| {
-        IP_LIST.at_key(subject).is_some_and(|live| match reason {
-            "NameConflict" => live.json["kind"] != "ip",
-            // An adoption does not remove items that the spec omits.
-            "UpdateBlocked" => Excuse::BlockedAdoption
-                .covers(subject.object["spec"]["items"].is_null() && !items(&live.json, "/items").is_empty()),
-            _ => false,
-        })
+        reason == "NameConflict" && IP_LIST.at_key(subject).is_some_and(|live| live.json["kind"] != "ip")
     },
     undeletable: |subject, list| {
         let mut rules = subject.live.iter().filter(|live| live.product == "rule");
@@ -70,6 +63,9 @@ fn matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
         subject.may_keep("description", live, "/description")?;
     } else {
         same("description", &text(live, "/description").into(), &spec["description"])?;
+    }
+    if spec["items"].is_null() {
+        return subject.may_keep("items", live, "/items");
     }
     same("set of items", &comments(live), &comments(spec))
 }

@@ -74,10 +74,26 @@ pub(super) const QUEUE: Model = Model {
         },
     ],
     drift: &["settings.delivery_delay=9", "queue_name=renamed", "backlog=5"],
+    explains: |subject, reason| {
+        waits_for_worker(subject, reason) || reason == "UpdateBlocked" && would_expire_messages(subject)
+    },
     undeletable: |subject, live| has_bound_worker(subject, "queue_name", live).then_some("InUse"),
     ..STORAGE
 };
 
 fn waits_for_worker(subject: &Subject<'_>, reason: &str) -> bool {
     reason == "InUse" && is_bound(subject)
+}
+
+/// Whether the spec shortens the retention period of a queue that has messages.
+fn would_expire_messages(subject: &Subject<'_>) -> bool {
+    let Some(wanted) = subject.object["spec"]["messageRetentionPeriod"].as_u64() else { return false };
+    subject.live.iter().any(|queue| {
+        queue.product == QUEUE.product
+            && subject.object["status"]["cloudflareMetadata"]["queueID"]
+                .as_str()
+                .is_none_or(|id| id == queue.id)
+            && queue.json["backlog"].as_u64() > Some(0)
+            && queue.json["settings"]["message_retention_period"].as_u64() > Some(wanted)
+    })
 }

@@ -418,18 +418,6 @@ fn a_service_token_is_called_disabled_only_if_it_is() {
 }
 
 #[test]
-fn an_adoption_is_blocked_only_by_items_that_the_spec_omits() {
-    let is_explained = |edit: &str| {
-        let lines = format!("{edit}\n{}", failing("iplist/it", "UpdateBlocked"));
-        !found(&lines, |world, facts| reasons::unexplained(world, facts, true)).contains("UpdateBlocked")
-    };
-    let omit = r#"patch iplist/it {"spec": {"items": null}}"#;
-    assert!(is_explained(omit));
-    assert!(!is_explained("") && !is_explained(&format!("{omit}\ncf set list office items=[]")));
-    assert_refused(&[Excuse::BlockedAdoption]);
-}
-
-#[test]
 fn an_omitted_field_may_keep_a_value_only_if_kflare_has_not_written_it() {
     let lies = |steps: &str| {
         let list = manifest("IPList", "it", json!({ "name": "office" }));
