@@ -193,6 +193,8 @@ groups! {
         rejects_duplicates: fn(canonical: &Value) -> bool = |_| true,
         /// Whether adoption may overwrite an object that has the same loose key but another key.
         may_overwrite: fn(canonical: &Value, wire: &Value) -> bool = |_, _| true,
+        /// Whether the object shows that another tool has written it, so that it is not the result of a create that got no answer.
+        is_from_other_tool: fn(wire: &Value) -> bool = |_| false,
         /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
         described: fn(wire: &Value) -> Option<String> = |_| None,
         /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.

@@ -40,6 +40,7 @@ pub(crate) fn duplicates<'f>(
         // A tenant can write the annotation, so it proves nothing outside the tenant's hostnames.
         let ours = free
             && is_new
+            && !(member.kind.hooks.adoption.is_from_other_tool)(object)
             && (member.kind.hooks.checks.incompatible)(object).is_none()
             && access::ensure_host_granted(member, object).is_ok()
             && full_key(member, object, &context.parents) == key

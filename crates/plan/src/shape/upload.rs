@@ -116,7 +116,10 @@ fn is_modified(member: &Member, route: &UploadRoute, live: &Value) -> bool {
 /// Whether someone else deleted the member's object and created another with the same name, which the member has not
 /// adopted.
 pub(crate) fn is_replaced(member: &Member, live: &Value) -> bool {
-    let is_own = |intent: CreateIntent| intent.may_have_created(live, member.kind.identity.created);
+    let is_own = |intent: CreateIntent| {
+        intent.may_have_created(live, member.kind.identity.created)
+            && !(member.kind.hooks.adoption.is_from_other_tool)(live)
+    };
     let is_adopted = || {
         member.object.annotation(names::ADOPTED) == Some("true")
             && policy::adoption(&member.object).is_ok_and(|policy| policy != Adoption::Never)

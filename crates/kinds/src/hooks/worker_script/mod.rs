@@ -39,6 +39,7 @@ pub static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical, export, compared, entries: consumers::entries }
     checks { uncreatable }
+    adoption { is_from_other_tool: |worker| OTHER_TOOLS.contains(&text(worker, "last_deployed_from")) }
     deletion {
         attached,
         unmanaged,
@@ -59,6 +60,19 @@ pub(crate) static UPLOAD: UploadHooks = UploadHooks {
     destroys: migrations::destroys,
     takes_from: migrations::takes_from,
 };
+
+/// The sources of an upload that Cloudflare tells apart from a plain API call, such as kflare's.
+const OTHER_TOOLS: [&str; 9] = [
+    "cf_cli",
+    "dash",
+    "dash_template",
+    "integration",
+    "playground",
+    "quick_editor",
+    "terraform",
+    "workersci",
+    "wrangler",
+];
 
 /// The status field with the hash of the whole upload.
 const APPLIED_HASH: &str = "appliedHash";
