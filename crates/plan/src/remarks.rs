@@ -29,7 +29,6 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         private_network::ensure_may_publish(member, live, &Value::Null).err().map(|hold| hold.message),
         host_claims::remark(member),
         member.followed_remark.clone(),
-        followed::other_address(snapshot, member),
         stored_form::remark(stored),
         shared_record(member),
     ];

@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::hooks::dns_record::POLICY;
+use kinds::json::text;
 use sha2::{Digest, Sha256};
 
 use super::object::{Inventory, Object, ZONE};
@@ -98,8 +100,10 @@ fn candidates(object: &Object, parent: &Object) -> Vec<String> {
     };
     let name = Some(slug(&[prefix, &words], NAME_CHARACTERS_MAX)).filter(|name| !name.is_empty());
     let name = name.unwrap_or_else(|| format!("{}-{short_hash}", kind.singular));
-    let content =
-        object.key().into_iter().filter(|(field, _)| !loose.contains_key(field)).map(|(_, value)| value);
+    let mut key = object.key();
+    // A mail policy is named after its text, like any other TXT record.
+    key.entry(POLICY).and_modify(|sort| text(&object.canonical(), "content").clone_into(sort));
+    let content = key.into_iter().filter(|(field, _)| !loose.contains_key(field)).map(|(_, value)| value);
     let content = slug(&[&content.collect::<String>(), &object.partition()], SUFFIX_CHARACTERS_MAX);
     let suffixed = [&content, short_hash, &hash].into_iter().filter(|suffix| !suffix.is_empty());
     std::iter::once(name.clone()).chain(suffixed.map(|suffix| format!("{name}-{suffix}"))).collect()

@@ -34,6 +34,20 @@ pub(super) fn answering(records: Vec<Value>, zone: &str, host: &str) -> Vec<Valu
     records.into_iter().filter(|record| record["name"] == name.as_str()).collect()
 }
 
+/// Returns the name whose NS records hide the zone's records for a host. Only the addresses of those name servers are still
+/// served, as glue (RFC 1034, section 4.2.1).
+pub(super) fn delegation<'r>(records: &'r [Value], zone: &str, host: &str) -> Option<&'r str> {
+    let is_above = |record: &&Value| {
+        let name = text(record, "name");
+        record["type"] == "NS" && name != zone && (host == name || host.ends_with(&format!(".{name}")))
+    };
+    let above = Vec::from_iter(records.iter().filter(is_above));
+    if above.iter().any(|record| record["content"] == host) {
+        return None;
+    }
+    Some(text(above.first()?, "name"))
+}
+
 fn answering_name(records: &[Value], zone: &str, host: &str) -> Option<String> {
     let has_record = |name: &str| records.iter().any(|record| record["name"] == name);
     if has_record(host) {

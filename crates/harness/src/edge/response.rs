@@ -44,6 +44,7 @@ impl End {
             Self::NoZone
             | Self::NoRecord
             | Self::NoAddress(_)
+            | Self::Delegated(_)
             | Self::Circle { is_proxied: false, .. }
             | Self::DnsOnly
             | Self::Elsewhere
@@ -71,6 +72,7 @@ impl End {
                 | Self::NoZone
                 | Self::NoRecord
                 | Self::NoAddress(_)
+                | Self::Delegated(_)
                 | Self::Circle { is_proxied: false, .. }
                 | Self::DnsOnly
                 | Self::Elsewhere
@@ -94,6 +96,7 @@ impl End {
             Self::Unasked(_) => "unasked",
             Self::NoZone => "no-zone",
             Self::NoRecord => "no-record",
+            Self::Delegated(_) => "delegated",
             Self::NoAddress(_) => "no-address",
             Self::Circle { .. } => "cname-circle",
             Self::DnsOnly => "dns-only",
@@ -139,6 +142,7 @@ impl Route {
             End::Unasked(unasked) => unasked.to_string(),
             End::NoZone => format!("no zone in the simulated Cloudflare contains {host}"),
             End::NoRecord => format!("zone {zone} has no record or wildcard for {host}, so the name does not resolve"),
+            End::Delegated(name) => format!("zone {zone} delegates {name} to other name servers, which answer for {host}"),
             End::NoAddress(types) => {
                 format!("zone {zone} has no CNAME, A or AAAA record for {host}, only {}", types.join(", "))
             }

@@ -72,6 +72,8 @@ pub(crate) enum End {
     NoRecord,
     /// The host has records, but only of these types, none of which gives an address.
     NoAddress(Vec<String>),
+    /// The NS records of this name leave the host to other name servers.
+    Delegated(String),
     /// The host's CNAMEs lead through these names in a circle.
     Circle { names: Vec<String>, is_proxied: bool },
     /// The record is not proxied, so clients bypass the edge.
@@ -261,7 +263,11 @@ impl Route {
                 "the zone is {status}, not active: it resolves only after the registrar delegates it to Cloudflare"
             ));
         }
-        let mut answering = dns::answering(cloudflare.records(id), text(zone, "name"), &host);
+        let records = cloudflare.records(id);
+        if let Some(name) = dns::delegation(&records, text(zone, "name"), &host) {
+            return Err(End::Delegated(name.to_owned()));
+        }
+        let mut answering = dns::answering(records, text(zone, "name"), &host);
         let record_name = dns::address(&answering).map_or("", |record| text(record, "name"));
         self.balancer = balancer::choose(cloudflare, id, &host, record_name);
         if let Some(choice) = &self.balancer {

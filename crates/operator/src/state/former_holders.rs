@@ -30,7 +30,7 @@ impl State {
         }
         let (mut requests, now) = (None, snapshot.deletions.began);
         for member in snapshot.members.values_mut() {
-            if is_record(member) && member.object.is_deleting() && !is_dry_run {
+            if is_record(member) && member.object.is_deleting() {
                 let successor = host_successor(member, requests.get_or_insert_with(|| self.host_requests()));
                 let since =
                     self.cache.offered_records.get(&member.object.key()).map_or(now, |(_, since)| *since);
@@ -51,6 +51,7 @@ impl State {
         };
         FormerHolders {
             leaving: Leaving { records, route_hosts },
+            routes: index.map(Index::tunnel_hosts).unwrap_or_default(),
             publishers: list_publishers(&self.cache).into_iter().map(with_hosts).collect(),
             left_behind: self.cache.left_behind.clone(),
         }

@@ -176,6 +176,10 @@ fn forget_old(memory: &mut Memory, now: Timestamp) {
         memory.written.retain(|_, at| !is_old(at));
         memory.made.retain(|_, maker| memory.written.contains_key(maker));
         memory.applied.retain(|member, _| memory.written.contains_key(member));
+        memory.unconfirmed.retain(|member, _| {
+            memory.written.contains_key(member)
+                || kinds::kind(member.kind).is_some_and(|kind| kind.routes.writes_return_id)
+        });
     }
     memory.revision.take_if(|_| memory.written.is_empty());
 }

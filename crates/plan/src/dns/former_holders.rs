@@ -12,13 +12,25 @@ use super::publishers::Publishers;
 use super::record::LiveRecord;
 use super::zone_records::ZoneRecords;
 use crate::model::former_holders::FormerHolders;
-use crate::model::policy;
 use crate::model::published::PublishedHost;
+use crate::model::{MemberId, RouteKey, policy};
 
 impl FormerHolders {
     /// Whether a DNSRecord can find nothing to replace.
     pub(crate) fn is_empty(&self) -> bool {
         self.leaving.is_empty() && self.publishers.is_empty()
+    }
+
+    /// Returns the route or the published object that a host's requests go to.
+    pub(crate) fn server(&self, host: &str) -> Option<MemberId> {
+        let mut published =
+            self.publishers.iter().flat_map(|(_, asked)| asked.as_deref().unwrap_or_default());
+        let object = || {
+            published
+                .find(|entry| entry.host == host && entry.has_targets())
+                .map(|entry| entry.object.clone())
+        };
+        self.routes.get(host).map(RouteKey::member).or_else(object)
     }
 
     /// Returns a DNSPublisher's record if it gives way to a DNSRecord of this type, which comes before it. While the

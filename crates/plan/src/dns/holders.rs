@@ -43,6 +43,9 @@ impl<'a> Holders<'a> {
         if is_for_address && self.zone.is_routed(request.host) {
             holders.push(Holder::Route);
         }
+        if is_for_address {
+            holders.extend(self.zone.dependents.objection(request.host).map(Holder::Dependent));
+        }
         if is_for_address && request.namespace.is_some() {
             // Only a route or a load balancer is kept out by a wildcard. The objects of DNSPublishers can share theirs.
             let follows_wildcards = matches!(request.writer, Writer::Route | Writer::LoadBalancer);

@@ -4,6 +4,7 @@
 //! refused. The former holder decides that its records go, and leaves them in place for a short time.
 
 use super::holders::in_registry;
+use super::neighbours::Dependents;
 use super::owner_record;
 use super::permit::{Action, Permit, PermitRequest, Writer, permit};
 use super::plan::{HostOutcome, HostPlan};
@@ -52,15 +53,22 @@ impl Leaving {
     }
 
     /// Moves those at the hosts that a writer wants out of a zone's list, so that it plans these hosts as if they were free.
+    /// An address that another record needs is not given to a tunnel or a Worker.
     pub(crate) fn take_out(
         &self,
         zone: &str,
         live: &mut Vec<LiveRecord>,
         is_wanted: impl Fn(&str) -> bool,
+        is_web_only: impl Fn(&str) -> bool,
     ) -> Vec<FormerRecord> {
         let mut found = self.find(zone, live);
-        found.retain(|former| {
-            is_wanted(&former.host) && (former.record.is_address() || former.holder == Writer::Route)
+        if found.is_empty() {
+            return found;
+        }
+        let dependents = Dependents::of(zone, live);
+        found.retain(|FormerRecord { host, holder, record }| {
+            let is_needed = is_web_only(host) && dependents.objection(host).is_some();
+            is_wanted(host) && !is_needed && (record.is_address() || *holder == Writer::Route)
         });
         live.retain(|record| found.iter().all(|former| former.record.id != record.id));
         found

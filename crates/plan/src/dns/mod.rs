@@ -5,6 +5,7 @@
 //!
 //! ```text
 //! ZoneRecords    a zone's list                      -> its records by host, and its ownership TXT records
+//! neighbours     those records                      -> what a new record would break
 //! Holders        those + resources + the registry   -> who holds a host
 //! permit         a writer's request + the holders   -> a Permit, or a Refusal with its advice
 //! RecordWrite    a Permit + a proof of ownership    -> an update or a deletion
@@ -22,6 +23,7 @@ pub mod hosts_down;
 mod leaving;
 pub(crate) mod listed_addresses;
 pub mod namespaces;
+pub(crate) mod neighbours;
 pub mod owner_record;
 pub mod permit;
 mod plan;

@@ -6,7 +6,8 @@
 //!
 //! Within one owner, a host goes to a DNSRecord, then to a route, then to a custom domain that asks for it, and then to a
 //! DNSPublisher. A LoadBalancer leaves the records as they are and answers in their place, so it may share the host of any of
-//! them but a custom domain. The host of another owner needs `kflare.dev/take-from`, and then the same order applies.
+//! them but a custom domain. The host of another owner needs `kflare.dev/take-from`, and then the same order applies. No writer
+//! gives a host to a tunnel or a Worker while `neighbours` finds that another record needs its address.
 //!
 //! A permit only says that no other holder objects. The writer still needs its own proof for each record, such as its
 //! ownership TXT record or an adoption policy.
@@ -59,6 +60,8 @@ pub(crate) struct PermitRequest<'a> {
     pub(crate) host: &'a str,
     /// The type of the record that it writes.
     pub(crate) kind: &'a str,
+    /// Whether it gives the host to a tunnel or a Worker.
+    pub(crate) is_web_only: bool,
     /// Whether an ownership TXT record shows that the writer has the host already.
     pub(crate) has_host: bool,
     /// The writer's namespace, if `--host-ownership` gives each host to one.
@@ -72,7 +75,18 @@ pub(crate) struct PermitRequest<'a> {
 impl<'a> PermitRequest<'a> {
     /// A request without any consent.
     pub(crate) const fn new(writer: Writer, action: Action, host: &'a str, kind: &'a str) -> Self {
-        Self { writer, action, host, kind, has_host: false, namespace: None, take_from: None, tunnels: None }
+        let is_web_only = matches!(writer, Writer::Route | Writer::CustomDomain);
+        Self {
+            writer,
+            action,
+            host,
+            kind,
+            is_web_only,
+            has_host: false,
+            namespace: None,
+            take_from: None,
+            tunnels: None,
+        }
     }
 }
 
@@ -96,6 +110,8 @@ pub(crate) enum Holder<'a> {
     ForeignBalancer(&'a Cluster),
     /// An object of another namespace, as this message from `dns::namespaces` says.
     OtherNamespace(String),
+    /// A record that needs the host's address, such as an MX record, as this message from `dns::neighbours` says.
+    Dependent(String),
 }
 
 /// The answer of [`permit`] if a holder objects.
@@ -109,7 +125,7 @@ pub struct Refusal {
 /// Why a write is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
-    /// A writer that takes precedence has the host.
+    /// A writer that takes precedence has the host, or another record needs its address.
     Precedence,
     /// A DNSRecord in another cluster has the record.
     RecordElsewhere { is_other_owner: bool },
@@ -158,10 +174,14 @@ pub(crate) fn permit(request: &PermitRequest<'_>, holders: &[Holder<'_>]) -> Res
 /// The table of precedence. It names every writer, so that a new one does not compile until each pair is decided.
 fn check(request: &PermitRequest<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
     use Writer::{CustomDomain, LoadBalancer, Publisher, Record, Route};
-    let is_taking = !request.has_host && !matches!(request.action, Action::Delete | Action::Disown);
+    let is_serving = !matches!(request.action, Action::Delete | Action::Disown);
+    let is_taking = is_serving && !request.has_host;
     match (request.writer, holder) {
         (_, Holder::OtherNamespace(message)) if is_taking => refuse(Cause::OtherNamespace, message),
-        (_, Holder::OtherNamespace(_)) => Ok(()),
+        (_, Holder::Dependent(message)) if request.is_web_only && is_serving => {
+            refuse(Cause::Precedence, message)
+        }
+        (_, Holder::OtherNamespace(_) | Holder::Dependent(_)) => Ok(()),
 
         // The records stay, and serve again without the load balancer. Between load balancers, their objects' entries decide.
         (LoadBalancer, Holder::Record | Holder::Route | Holder::ForeignBalancer(_)) => Ok(()),

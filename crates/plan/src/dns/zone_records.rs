@@ -6,6 +6,7 @@ use kinds::hooks::external_dns::{HERITAGE, ownership_records, warnings};
 use kinds::names::routing::MARK_PREFIX;
 
 use super::external_dns::{OwnershipTxt, TxtRegistry};
+use super::neighbours::Dependents;
 use super::owner_record::{self, OwnerRecord};
 use super::record::LiveRecord;
 use super::zone::Zone;
@@ -25,6 +26,7 @@ pub(crate) fn is_reserved_text(content: &str) -> bool {
 pub(crate) struct ZoneRecords<'r> {
     pub(crate) zone: &'r Zone,
     pub(crate) all: &'r [LiveRecord],
+    pub(crate) dependents: Dependents,
     /// The records that are not ownership TXT records, by name and then by ID.
     records: BTreeMap<&'r str, Vec<&'r LiveRecord>>,
     /// The ownership TXT records of routes, by host.
@@ -38,7 +40,8 @@ pub(crate) struct ZoneRecords<'r> {
 impl<'r> ZoneRecords<'r> {
     pub(crate) fn new(zone: &'r Zone, all: &'r [LiveRecord]) -> Self {
         let (records, route_txts, possibly_routed, publisher_txts) = Default::default();
-        let mut index = Self { zone, all, records, route_txts, possibly_routed, publisher_txts };
+        let dependents = Dependents::of(&zone.name, all);
+        let mut index = Self { zone, all, dependents, records, route_txts, possibly_routed, publisher_txts };
         // A plan must not depend on the order of Cloudflare's list.
         let mut sorted = Vec::from_iter(all);
         sorted.sort_by(|one, other| one.id.cmp(&other.id));

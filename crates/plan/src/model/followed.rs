@@ -14,7 +14,7 @@ use super::difference::remove;
 use super::hold::Hold;
 use super::inputs;
 use super::secret_content::{self, SECRET_KEY_REF};
-use super::snapshot::{Lookup, Member, Snapshot};
+use super::snapshot::{Lookup, Member};
 
 /// The spec field that names the source.
 pub const CONTENT_FROM: &str = "contentFrom";
@@ -137,23 +137,4 @@ pub(crate) fn implausible(record_type: &str, value: &str) -> Option<&'static str
 pub(crate) fn follows_address(member: &Member) -> bool {
     let spec = &member.object.spec;
     spec.get(CONTENT_FROM).is_some() && matches!(as_text(&spec["type"]), "A" | "AAAA")
-}
-
-/// Returns the warning about records with the member's name and type that no resource manages.
-pub(crate) fn other_address(snapshot: &Snapshot, member: &Member) -> Option<String> {
-    let own = member.kind.id_of(member.live.seen().filter(|_| follows_address(member))?)?;
-    let is_unmanaged = |record: &&Value| {
-        member
-            .kind
-            .id_of(record)
-            .is_some_and(|id| id != own && snapshot.other_holder(&member.id(), id).is_none())
-    };
-    let others = member.found.seen()?.iter().filter(is_unmanaged);
-    let addresses = Vec::from_iter(others.map(|record| as_text(&record[CONTENT]))).join(", ");
-    (!addresses.is_empty()).then(|| {
-        format!(
-            "the name also answers with {addresses}, which no resource of this cluster manages; if that address is \
-             outdated, delete its record in Cloudflare"
-        )
-    })
 }

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use kinds::Resource;
 
 use crate::model::published::PublishedHost;
+use crate::model::route_key::RouteKey;
 use crate::model::unit::MemberId;
 
 /// The records that deleted DNSRecords and routes have offered to the next writer of their hosts.
@@ -23,6 +24,8 @@ pub struct Leaving {
 pub struct FormerHolders {
     /// What deleted DNSRecords and routes have offered.
     pub leaving: Leaving,
+    /// The route that has each host.
+    pub routes: BTreeMap<String, RouteKey>,
     /// The DNSPublishers, each with what its objects ask for, if that is known.
     pub publishers: Vec<(Resource, Option<Arc<[PublishedHost]>>)>,
     /// The IDs of the CNAMEs of deleted DNSRecords, and the hosts that publishers have given up, as far as this process has seen.

@@ -9,10 +9,10 @@ use jiff::Timestamp;
 use kinds::Reason;
 
 use crate::limits;
-use crate::model::act::{Part, Write};
+use crate::model::act::{FieldDiff, Part, Write};
 use crate::model::context;
 use crate::model::create_intent::CreateIntent;
-use crate::model::difference::set_names;
+use crate::model::difference::{is_set, set_names};
 use crate::model::hold::Hold;
 use crate::model::request::{full_key, reading_context};
 use crate::model::snapshot::{Member, Memory, Observed, Snapshot};
@@ -48,6 +48,33 @@ pub(crate) fn may_hide_revert(snapshot: &Snapshot, id: &MemberId, member: &Membe
     // An entry with the start time only stands for what the previous process may have written.
     let is_own_write = memory.written.get(id).is_some_and(|at| Some(*at) > memory.since);
     is_edited && !has_written && is_own_write && may_lag(memory, id, began)
+}
+
+/// Remembers what an update was to change, so that [`ensure_no_write_is_undone`] recognizes a read from before it.
+pub(crate) fn record_changes(memory: &mut Memory, part: &Part) {
+    let earlier = memory.unconfirmed.entry(part.member.clone()).or_default();
+    earlier.retain(|diff| part.why.iter().all(|later| later.field != diff.field));
+    earlier.extend_from_slice(&part.why);
+}
+
+/// Holds an update while the read shows the old value of a field that kflare has just changed, and that the spec has dropped
+/// since. A write may repeat what it has read, and no later reconcile would correct that field.
+pub(crate) fn ensure_no_write_is_undone(task: &ApplyTask<'_>, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    let ApplyTask { snapshot, id, member, context, .. } = *task;
+    let (Observed::Seen(live, began), Some(earlier)) = (&member.live, snapshot.memory.unconfirmed.get(id))
+    else {
+        return Ok(());
+    };
+    let canonical = (member.kind.hooks.conversion.canonical)(live, &context.parents);
+    let is_hidden = |change: &FieldDiff| {
+        !is_set(&member.object, change.field)
+            && diffs.iter().all(|diff| diff.field != change.field)
+            && member
+                .kind
+                .field(change.field)
+                .is_some_and(|field| canonical.pointer(field.wire) == Some(&change.from))
+    };
+    if earlier.iter().any(is_hidden) { recently_written(snapshot, id, *began) } else { Ok(()) }
 }
 
 /// Records a create with an unknown outcome. It may have taken effect, or may still do so.

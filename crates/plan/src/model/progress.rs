@@ -32,8 +32,10 @@ pub struct Progress {
     pub rejected_batch_size: Option<usize>,
     /// The type of the last failed write, if it definitely had no effect: Cloudflare rejected it, or it was not sent.
     pub(crate) rejected: Option<Call>,
-    /// The warnings about the listed objects that it may have adopted and that another tool has marked, by ID.
+    /// The warnings about the listed objects that it may adopt or join and that another tool has marked, by ID.
     pub(crate) rivals: BTreeMap<String, String>,
+    /// For a DNSRecord that would give up its name's address: why another record needs that.
+    pub(crate) dependent: Option<Box<str>>,
     /// The progress towards a new object.
     pub create: CreateProgress,
     pub(crate) update: UpdateProgress,
@@ -269,7 +271,8 @@ pub struct Memory {
     /// The optional fields that each member's last write set. The status lacks them if the resource was edited during
     /// that write. An entry is kept for as long as its member is in `written`.
     pub applied: BTreeMap<MemberId, Vec<Cow<'static, str>>>,
-    /// What each member's last edit was to change, where the response to a write has only the ID.
+    /// What each member's last edits were to change. An entry is kept for as long as its member is in `written`, or for good
+    /// where the response to a write has only the ID.
     pub unconfirmed: BTreeMap<MemberId, Vec<FieldDiff>>,
     /// The credentials that are not in their Secrets yet, so that a failed write of a Secret needs no further rotation.
     pub unstored: BTreeMap<MemberId, OneTimeSecret>,

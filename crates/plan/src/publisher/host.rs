@@ -243,7 +243,11 @@ impl<'s> HostPlanner<'_, 's> {
             return Ok(None);
         }
         let namespace = self.inputs.has_tenants.then(|| source.namespace());
-        let request = PermitRequest { namespace, ..self.request(Action::Serve, set.kind) };
+        let request = PermitRequest {
+            namespace,
+            is_web_only: set.is_web_only(),
+            ..self.request(Action::Serve, set.kind)
+        };
         // A writer that is about to take the host counts as its holder.
         let mut holders = Vec::new();
         if awaits_route {
@@ -294,7 +298,10 @@ impl<'s> HostPlanner<'_, 's> {
                 .into_iter()
                 .partition(|record| self.is_own(record));
             // A route replaces the record itself, so that the host has no gap.
-            let is_needed = is_asked_for(kind) || self.awaits_route(kind) || self.is_kept_by_its_object(kind);
+            let is_needed = is_asked_for(kind)
+                || self.awaits_route(kind)
+                || self.is_kept_from_route(kind)
+                || self.is_kept_by_its_object(kind);
             let is_unwanted = !is_needed && self.inputs.settings.deletes;
             let is_vacated = own.is_empty() && foreign.is_empty();
             let makes_room = self.has_lost(kind);
@@ -329,6 +336,13 @@ impl<'s> HostPlanner<'_, 's> {
             }
         }
         Ok(removals)
+    }
+
+    /// Returns true if a route would get the host once its address is gone, although another record needs that.
+    fn is_kept_from_route(&self, kind: &str) -> bool {
+        is_address(kind)
+            && self.inputs.route_hosts.contains_key(self.host)
+            && self.live.zone.dependents.objection(self.host).is_some()
     }
 
     /// Returns true if the object that the records of one type were made for has a mistake, or is paused.
@@ -422,6 +436,7 @@ impl<'s> HostPlanner<'_, 's> {
         };
         let own = self.live.any_own_txt(self.host);
         let own = own.map(|txt| Holder::Publisher { name: self.host.to_owned(), namespace: txt.namespace() });
-        is_address(kind) && dns::permit(&request, own.as_slice()).is_ok()
+        let dependent = self.live.zone.dependents.objection(self.host).map(Holder::Dependent);
+        is_address(kind) && dns::permit(&request, &Vec::from_iter(own.into_iter().chain(dependent))).is_ok()
     }
 }

@@ -19,6 +19,7 @@ use super::targets::{desired_target, has_target, target_of};
 use super::tenants::Requesters;
 use crate::audit::confirmation;
 use crate::dns::external_dns::OwnershipTxt;
+use crate::dns::neighbours::contradiction;
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{
     self, Action, Holder, HostPlan, LiveRecord, PermitRequest, RecordWrite, Writer, collide, is_address,
@@ -124,10 +125,14 @@ impl Survey<'_> {
                 // In a rebuilt cluster, the object may get its address later, and must then still replace the old one.
                 is_undecided = is_first_sight && sets.is_empty() && !others.is_empty();
             }
-        } else if is_adopted && own.is_empty() {
-            own.extend(
-                others.into_iter().filter(|record| asked.iter().any(|target| replaces(target, record))),
-            );
+        } else if is_adopted {
+            let is_first = own.is_empty();
+            own.extend(others.into_iter().filter(|record| {
+                // Other TXT records, such as site verifications, stay.
+                let contradicts =
+                    |target: &&String| contradiction(kind, host, target, &record.content).is_some();
+                asked.iter().any(contradicts) || kind != "TXT" && is_first && !asked.is_empty()
+            }));
         }
         for record in own {
             known.add(Fact::Record(&record.id));
@@ -207,15 +212,4 @@ pub(super) fn absorb(known: &mut PublishedRecords, plans: &[&HostPlan], outcome:
 fn is_as_old_as(record: &LiveRecord, txts: &[OwnershipTxt<'_>]) -> bool {
     let first_txt = txts.iter().filter_map(|txt| txt.record.created).min();
     record.created.zip(first_txt).is_some_and(|(created, first_txt)| created <= first_txt)
-}
-
-/// Returns true if a target takes the place of a record of an adopted host. A name has at most one policy of a sort, such as
-/// SPF, but any number of other TXT records, such as site verifications.
-fn replaces(target: &str, record: &LiveRecord) -> bool {
-    record.kind != "TXT" || policy(target).is_some_and(|sort| policy(&record.content) == Some(sort))
-}
-
-/// The sort of policy that a text is, such as `spf1` for `v=spf1 -all`.
-fn policy(text: &str) -> Option<&str> {
-    text.trim_matches('"').strip_prefix("v=")?.split([' ', ';']).next()
 }

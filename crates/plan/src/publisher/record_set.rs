@@ -13,6 +13,7 @@ use super::live::LiveZone;
 use super::source::{RecordSet, Source};
 use super::targets::has_target;
 use crate::dns::external_dns::resource;
+use crate::dns::neighbours::contradiction;
 use crate::dns::permit::Permit;
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, host};
@@ -137,6 +138,7 @@ impl SetPlanner<'_> {
             kind != "CNAME" && self.refused.iter().any(|source| source.asks_for_value(record))
         };
         unmatched.retain(|record| self.is_own(record) && !is_kept(record));
+        let missing = &mut self.without_contradictions(missing, &unmatched, problems);
         if let Some(proof) = &proof {
             // Updating a record that is no longer needed leaves the name without a gap.
             for desired in missing.drain(..missing.len().min(unmatched.len())) {
@@ -151,9 +153,50 @@ impl SetPlanner<'_> {
                 writes.push(RecordWrite::delete((self.permit)(record)?, record, proof.clone()));
             }
         }
-        writes.extend(missing.into_iter().map(RecordWrite::Create));
+        writes.extend(missing.drain(..).map(RecordWrite::Create));
         writes.extend(self.txt_write(!writes.is_empty(), proof.as_ref())?);
         Ok(writes)
+    }
+
+    /// Drops each missing record that would break another, with a warning. The `outdated` records are about to be replaced.
+    fn without_contradictions(
+        &self,
+        missing: Vec<DesiredRecord>,
+        outdated: &[&LiveRecord],
+        problems: &mut Vec<Problem>,
+    ) -> Vec<DesiredRecord> {
+        let (host, kind) = (&*self.set.host, self.set.kind);
+        let mut staying = self.live.records_of_type(host, kind);
+        staying.retain(|record| !outdated.contains(record));
+        let mut allowed: Vec<DesiredRecord> = Vec::new();
+        for desired in missing {
+            let against = |content: &str| {
+                let why = contradiction(kind, host, &desired.content, content)?;
+                Some(format!(
+                    "{:?} is not published beside {:?}: {why}",
+                    desired.content,
+                    content.trim_matches('"')
+                ))
+            };
+            // The edit of a policy adds none.
+            let is_edit = kind == "TXT" && outdated.iter().any(|record| against(&record.content).is_some());
+            let existing =
+                if is_edit { None } else { staying.iter().find(|record| against(&record.content).is_some()) };
+            let other = existing.map(|record| &record.content).into_iter();
+            let Some(why) = other
+                .chain(allowed.iter().map(|record| &record.content))
+                .find_map(|content| against(content))
+            else {
+                allowed.push(desired);
+                continue;
+            };
+            let fix = match existing.filter(|record| !self.is_own(record) && record.holder().is_none()) {
+                Some(_) => format!("merge the two, and {}", self.how_to_adopt()),
+                None => "merge the two".to_owned(),
+            };
+            problems.push(self.source.problem(host, Reason::DNSRecordConflict, &format!("{why}; {fix}")));
+        }
+        allowed
     }
 
     /// Returns the update of a record, unless there are no fields to change.

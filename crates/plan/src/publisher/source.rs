@@ -10,6 +10,7 @@ use kinds::{Key, Reason, Resource, names};
 use super::config_maps::CONFIG_MAP;
 use super::settings::Settings;
 use super::targets::{Target, has_target, likely_mistake, normalized};
+use crate::dns::neighbours;
 use crate::dns::{AllowedNamespaces, LiveRecord, host, is_address, is_reserved_name};
 use crate::model::published::{Problem, WhyKept};
 use crate::model::{RouteKey, policy};
@@ -31,6 +32,13 @@ pub struct RecordSet {
     pub(super) ttl: Option<u64>,
     pub(super) comment: Option<String>,
     pub(super) tags: Option<BTreeSet<String>>,
+}
+
+impl RecordSet {
+    /// Whether it gives its host to a tunnel or a Worker.
+    pub(super) fn is_web_only(&self) -> bool {
+        self.targets.iter().any(|target| neighbours::is_web_only(self.kind, target))
+    }
 }
 
 /// What one object asks for.

@@ -13,6 +13,7 @@ use super::host::PlannedHost;
 use super::memory::{HeldHost, Memory, ZoneMemory};
 use super::publication::{Publication, items};
 use super::records::{Planned, plan};
+use super::source::RecordSet;
 use super::{own_records, removals};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
@@ -98,7 +99,15 @@ impl<'p> ZoneSync<'p> {
         memory.due = None;
         memory.batches.failure = None;
         let is_wanted = |host: &str| publication.inputs.sources.iter().any(|source| source.asks_for(host));
-        let former = publication.inputs.leaving.take_out(&zone.zone.name, &mut live, is_wanted);
+        let is_web_only = |host: &str| {
+            publication
+                .inputs
+                .sources
+                .iter()
+                .flat_map(|source| source.sets_of(host))
+                .any(RecordSet::is_web_only)
+        };
+        let former = publication.inputs.leaving.take_out(&zone.zone.name, &mut live, is_wanted, is_web_only);
         let (planned, registry_stage) = (Planned::default(), RegistryStage::Cached);
         Ok(Some(Self { publication, member, zone, memory, published, live, former, planned, registry_stage }))
     }

@@ -153,7 +153,9 @@ fn mark_repeats(objects: &mut [Object], lines: &Lines) {
         objects[at].obstacle =
             Some(match ["content", "priority"].into_iter().find(|it| one[it] != other[it]) {
                 Some(field) => {
-                    format!("it differs from {line} only in its {field}, and Cloudflare allows one of them")
+                    format!(
+                        "it differs from {line} only in its {field}, and a name can have only one of them"
+                    )
                 }
                 None => format!("it repeats {line}"),
             });

@@ -108,12 +108,16 @@ fn zone_name(parents: &Parents<'_>) -> Option<String> {
 }
 
 // The key is name, type and content. A CNAME's key omits the content: a name has only one CNAME, so a new target
-// updates the same record. The priority of MX and URI records is not in the key, because Cloudflare rejects duplicate
-// content regardless of priority.
+// updates the same record. The same holds for each sort of mail policy. The priority of MX and URI records is not in the
+// key, because Cloudflare rejects duplicate content regardless of priority.
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     let mut key = loose_key(canonical);
     let record_type = RecordType::of(canonical);
     if record_type == Some(RecordType::Cname) {
+        return key;
+    }
+    if let Some(sort) = policy(canonical) {
+        key.insert(POLICY, sort.to_owned());
         return key;
     }
     let data = canonical.get("data").filter(|data| !data.is_null());
@@ -124,6 +128,13 @@ fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     };
     key.insert("content", content);
     key
+}
+
+/// The part of a mail policy's key that stands in place of its content.
+pub const POLICY: &str = "policy";
+
+fn policy(record: &Value) -> Option<&'static str> {
+    coexistence::policy(json::text(record, "type"), json::text(record, "name"), json::text(record, "content"))
 }
 
 /// A DS record requires the NS records that delegate its name (RFC 4035, section 2.4). If both are applied together,
@@ -211,6 +222,7 @@ fn loose_key(canonical: &Value) -> BTreeMap<&'static str, String> {
     ["type", "name"].into_iter().map(|part| (part, json::text(canonical, part).to_owned())).collect()
 }
 
+/// Cloudflare accepts a second mail policy with another content.
 fn rejects_duplicates(canonical: &Value) -> bool {
-    RecordType::of(canonical).is_some_and(RecordType::rejects_duplicates)
+    RecordType::of(canonical).is_some_and(RecordType::rejects_duplicates) && policy(canonical).is_none()
 }

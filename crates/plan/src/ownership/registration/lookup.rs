@@ -88,3 +88,10 @@ pub(crate) fn is_shared(member: &Member, external: &str) -> bool {
     let query = Query::new(object(registry, member, external), Expiry::WithCluster);
     registry.last_known(query).other_holder().is_some()
 }
+
+/// Returns true if another cluster has an entry for an object, even a lost one.
+pub(crate) fn is_registered(member: &Member, external: &str) -> bool {
+    let Some(registry) = member.registry.as_deref() else { return false };
+    let query = Query::new(object(registry, member, external), Expiry::Never);
+    registry.last_known(query).other_holder().is_some() || registry.left_behind(query.object).is_some()
+}

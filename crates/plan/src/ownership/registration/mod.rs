@@ -19,7 +19,9 @@ pub(crate) use self::deletion::{
     Peers, before_deletion, event, has_other_clusters, holder_of_affected, is_held_elsewhere, is_live_peer,
     last_update, withdraw_entries,
 };
-pub(crate) use self::lookup::{is_shared, other_manager, reclaimable, rotated_by_peers, take_from};
+pub(crate) use self::lookup::{
+    is_registered, is_shared, other_manager, reclaimable, rotated_by_peers, take_from,
+};
 pub(crate) use self::pointer::{Pointer, Serving, ensure_may_recreate, is_in_reach, lists_all_parents};
 pub(crate) use self::reclaim::{former_objects, is_left_behind, is_own_with_other_key, left_beside, reclaim};
 pub(crate) use self::standby::{await_senior, guard_move, writer};

@@ -125,6 +125,10 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
 /// the dashboard, or the edit that Cloudflare did not apply. Only a read after the repair tells which.
 fn record_update(memory: &mut Memory, member: &mut Member, part: &Part) -> bool {
     member.progress.update.record(&part.why);
+    // The writes of a batch name only the fields that they change.
+    if !member.kind.routes.writes_return_id && member.kind.routes.batch.is_none() {
+        lag::record_changes(memory, part);
+    }
     if !member.kind.routes.writes_return_id || is_read_after_write(member) {
         return is_read_after_write(member);
     }

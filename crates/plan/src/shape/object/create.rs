@@ -7,9 +7,10 @@ use serde_json::Value;
 
 use super::adoption::{recorded, take_over};
 use super::fold::ensure_complete;
-use super::read::{is_named, needs_no_lookup};
+use super::need::needs_no_lookup;
+use super::read::is_named;
 use super::replace::{self, Replacement};
-use super::{balancing, displace, identical};
+use super::{balancing, displace, identical, neighbours};
 use crate::limits;
 use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
@@ -74,6 +75,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     {
         return Ok(step);
     }
+    neighbours::ensure_nothing_depends(member)?;
     let taken = take_over(task, &standing);
     let is_conflict =
         |hold: &Hold| [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason);
@@ -97,10 +99,11 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
                 return Ok(claim(member, desired, context.parent));
             }
             no_create_in_flight(task, began)?;
+            neighbours::ensure_may_join(task)?;
             create(task, (intent, began), Vec::new())
         }
         Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
-        Err(hold) => identical::adopt_or(task, hold),
+        Err(hold) => identical::adopt_or(task, hold).map_err(|hold| neighbours::explain(task, hold)),
     }
 }
 

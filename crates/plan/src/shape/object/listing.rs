@@ -15,7 +15,11 @@ use jiff::Timestamp;
 use kinds::Kind;
 use serde_json::Value;
 
+use super::need::needs_no_lookup;
+use super::neighbours;
 use super::rename::{changes_key, is_renaming};
+use crate::dns::neighbours::Dependents;
+use crate::dns::parse_record;
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{full_key, loose_key, reading_context};
 use crate::model::{Adoption, context, followed, policy};
@@ -70,6 +74,8 @@ pub struct List {
     by_key: Positions,
     /// The warnings about items that another tool has marked, by ID.
     rivals: OnceLock<BTreeMap<String, String>>,
+    /// For DNS records: the names whose addresses other records need.
+    dependents: OnceLock<Dependents>,
 }
 
 /// The positions of items, by a hash of their ID or key. The texts would take as much memory as the items.
@@ -102,6 +108,7 @@ impl List {
             by_id: Positions::default(),
             by_key: Positions::default(),
             rivals: OnceLock::new(),
+            dependents: OnceLock::new(),
         };
         if let Some(member) = snapshot.members.values().find(|member| reading_context(member).is_ok()) {
             list.index(member, 0);
@@ -164,12 +171,21 @@ impl List {
             member.progress.listed = true;
             self.show_to(member);
             self.show_rivals(member);
+            if neighbours::needs_list(member) {
+                let dependents = self.dependents.get_or_init(|| {
+                    let records = self.items.iter().filter_map(|item| parse_record(&item, &BTreeMap::new()));
+                    Dependents::of(&neighbours::zone_name(member), &Vec::from_iter(records))
+                });
+                neighbours::note_dependent(member, dependents);
+            }
         }
     }
 
     fn show_rivals(&self, member: &mut Member) {
         let Member { kind, object, .. } = &*member;
-        if !policy::is_adopted(kind, object) && policy::adoption(object) == Ok(Adoption::Never) {
+        let may_be_adopted =
+            policy::is_adopted(kind, object) || policy::adoption(object) != Ok(Adoption::Never);
+        if !may_be_adopted && member.found.seen().is_none() {
             return;
         }
         let all = self.rivals.get_or_init(|| {
@@ -177,8 +193,17 @@ impl List {
             (kind.hooks.adoption.rivals)(&texts, &context::found_parents(member))
         });
         let found = member.found.seen().into_iter().flatten().filter_map(|it| kind.id_of(it));
-        let ids = found.chain(kind.external_id(object)).chain(object.annotation(kinds::names::ADOPT_ID));
+        let own = kind.external_id(object);
+        let ids = found.chain(own).chain(object.annotation(kinds::names::ADOPT_ID));
+        let ids = ids.filter(|id| may_be_adopted || Some(*id) != own);
         member.progress.rivals = ids.filter_map(|id| Some((id.to_owned(), all.get(id)?.clone()))).collect();
+    }
+
+    /// Whether the member's DNS record may share its name and type with another.
+    fn has_neighbours(&self, member: &Member) -> bool {
+        followed::follows_address(member)
+            || neighbours::desired(member)
+                .is_some_and(|desired| self.by_key.candidates(&desired.loose_key).nth(1).is_some())
     }
 
     fn show_to(&self, member: &mut Member) {
@@ -188,7 +213,7 @@ impl List {
             let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
             let has_new_key = if is_edited { changes_key } else { is_renaming };
             let needs_key = CreateIntent::of(&member.object).is_some()
-                || followed::follows_address(member)
+                || self.has_neighbours(member)
                 || reading_context(member).is_ok_and(|context| has_new_key(member, &context, &item));
             if !member.needs_own_read() {
                 member.live = Observed::Seen(item, began);
@@ -221,7 +246,7 @@ impl List {
                 || is_held(member, item)
                 || registration::is_left_behind(member, item)
         });
-        if !matching.is_empty() && (exact || one_page) {
+        if !matching.is_empty() && (exact || one_page || needs_no_lookup(member, desired)) {
             member.found = Observed::Seen(matching, began);
         } else if one_page {
             member.found = Observed::Absent(began);

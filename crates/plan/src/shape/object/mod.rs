@@ -20,6 +20,7 @@ pub(super) mod listing;
 pub(super) mod losses;
 pub(super) mod lost;
 pub(super) mod need;
+mod neighbours;
 mod opening;
 pub(super) mod parent_read;
 mod predict;
@@ -70,6 +71,7 @@ pub(super) const DRIVER: Driver = Driver {
             .or_else(|| update::remark(member))
             .or_else(|| tunnel_names::remark(member))
             .or_else(|| balancing::remark(snapshot, member))
+            .or_else(|| neighbours::remark(snapshot, member))
     },
     recheck: balancing::recheck,
     next_check: |member, now| update::standby_check(member).or_else(|| renewal::next_check(member, now)),

@@ -2,6 +2,8 @@
 
 use kinds::table::Paging;
 
+use crate::model::{Adoption, CreateIntent, Desired, Intent, Member, policy};
+
 /// The next read that a member needs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Need {
@@ -18,4 +20,18 @@ pub(crate) enum Need {
     Nested(&'static str, [String; 2]),
     /// The path template of an upload's latest build, and the value of its `{id}`.
     Build(&'static str, String),
+}
+
+/// Returns true if a create needs no lookup beyond the shared list. Even if the list missed the object, Cloudflare
+/// would reject the duplicate.
+pub(crate) fn needs_no_lookup(member: &Member, desired: &Desired) -> bool {
+    member.progress.listed
+        && member.progress.create.exists.is_none()
+        && desired.rejects_duplicates
+        && desired.upload.is_none()
+        && !member.kind.routes.upsert
+        && !member.settings.adopts_identical
+        && policy::adoption(&member.object) == Ok(Adoption::Never)
+        && !policy::is_observed(member)
+        && (CreateIntent::of(&member.object).is_none() || member.progress.create.intent == Intent::First)
 }

@@ -9,9 +9,9 @@ use serde_json::Value;
 
 use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
-use super::need::Need;
+use super::need::{Need, needs_no_lookup};
 use super::rename::is_renaming;
-use super::{delete, displace, entries, expiry, identical, losses, parent_read, sub_resource};
+use super::{delete, displace, entries, expiry, identical, losses, neighbours, parent_read, sub_resource};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
@@ -135,7 +135,7 @@ fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
     let paging = kind.routes.list.filter(|_| kind.is_listed())?;
     let pages = paging.requests(snapshot.memory.listed.unwrap_or(0));
     let cheaper_one_by_one = single.len() < pages && single.len() <= limits::LOOKUPS_MAX;
-    if cheaper_one_by_one {
+    if cheaper_one_by_one && !snapshot.members.values().any(neighbours::needs_list) {
         return None;
     }
     let reader = single.iter().find(|read| !snapshot.refused.contains(&read.cred))?;
@@ -302,20 +302,6 @@ fn detail_need(
     is_owned.then_some(need)
 }
 
-/// Returns true if a create needs no lookup beyond the shared list. Even if the list missed the object, Cloudflare
-/// would reject the duplicate.
-pub(crate) fn needs_no_lookup(member: &Member, desired: &Desired) -> bool {
-    member.progress.listed
-        && member.progress.create.exists.is_none()
-        && desired.rejects_duplicates
-        && desired.upload.is_none()
-        && !member.kind.routes.upsert
-        && !member.settings.adopts_identical
-        && policy::adoption(&member.object) == Ok(Adoption::Never)
-        && !policy::is_observed(member)
-        && (CreateIntent::of(&member.object).is_none() || member.progress.create.intent == Intent::First)
-}
-
 /// Returns true if the object to adopt is specified by ID and that ID has been read. Other objects with the same key
 /// are then irrelevant, unless an earlier create by kflare may have produced one.
 pub(crate) fn is_named(member: &Member) -> bool {
@@ -367,7 +353,9 @@ fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     if let Some(need) = doomed.and_then(|external| entries::need(member, &external)) {
         return need;
     }
-    let searches = CreateIntent::of(&member.object).is_some() || member.progress.delete.hidden.is_some();
+    let searches = CreateIntent::of(&member.object).is_some()
+        || member.progress.delete.hidden.is_some()
+        || neighbours::needs_list(member) && !member.progress.listed;
     if searches { lookup_if_unread(member) } else { Need::Nothing }
 }
 

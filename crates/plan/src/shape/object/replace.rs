@@ -45,9 +45,24 @@ pub fn host_successor<'r>(member: &Member, requests: &'r [HostRequest]) -> Optio
 
 /// Holds the deletion of a record that another writer is about to replace, and lets that writer delete it.
 pub(super) fn ensure_no_gap(task: &DeleteTask<'_>) -> Result<(), Hold> {
-    let DeleteTask { id, member, now, .. } = *task;
+    let DeleteTask { snapshot, id, member, now } = *task;
     let Some((request, since)) = member.host_successor.as_deref() else { return Ok(()) };
     let successor = &request.member;
+    // The successor may be unable to replace an address that mail needs, and would get the host once that is gone.
+    if let Some(why) = &member.progress.dependent
+        && is_guarded(member)
+    {
+        let message = format!(
+            "{successor} has not replaced the record, and {why}; to delete it anyway, annotate this resource with {}: delete",
+            names::DELETION_POLICY
+        );
+        let hold = Hold::new(Reason::AwaitingSuccessor, message);
+        return Err(Hold { retry_after: Some(limits::POLL_INTERVAL_MIN), offers_record: true, ..hold });
+    }
+    // A dry run shows the outcome of the exchange.
+    if snapshot.deletions.simulated.is_some() {
+        return Ok(());
+    }
     let waited = Duration::try_from(now.duration_since(*since)).unwrap_or_default();
     // One that is still blocked after the offer has another record in its way, which may stay for good.
     let left =

@@ -8,13 +8,13 @@ use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
 
-use super::{balancing, entries, expiry, failover, renewal, rotation, sub_resource};
+use super::{balancing, entries, expiry, failover, neighbours, renewal, rotation, sub_resource};
 use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
 use crate::model::snapshot::has_managed;
 use crate::model::{
     ApplyTask, FieldDiff, Hold, Member, Planned, Proof, Step, Write, awaited, differences,
-    ensure_update_applied, kept_members, merge_patch, policy, private_network, remove, request_body,
+    ensure_update_applied, kept_members, lag, merge_patch, policy, private_network, remove, request_body,
     secret_input,
 };
 use crate::ownership::{issued_secret, proof_of, registration, sharing, stored_form};
@@ -100,6 +100,8 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     }
     if !policy::is_observed(member) {
         ensure_not_blocked(task, live, &diffs)?;
+        neighbours::ensure_nothing_depends(member)?;
+        lag::ensure_no_write_is_undone(task, &diffs)?;
         private_network::ensure_may_publish(member, &desired.canonical, live)?;
         awaited::ensure_in_place(member, &desired.canonical, live, &context.parents)?;
     }

@@ -12,7 +12,7 @@ use crate::limits;
 use crate::model::request::request;
 use crate::model::{
     ApplyTask, Desired, FieldDiff, Hold, Member, Observed, Planned, Step, Write, awaited,
-    ensure_update_applied, hold_from_setting, is_set, policy,
+    ensure_update_applied, hold_from_setting, is_set, lag, policy,
 };
 use crate::ownership::{adopt, proof_of, stored_form};
 
@@ -67,7 +67,10 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let groups = open.chunk_by(|(one, _), (other, _)| one.path == other.path);
     let planned = Vec::from_iter(groups.filter_map(|group| write(task, live, group)));
     match combined(member, failures) {
-        _ if !planned.is_empty() => Ok(Step::Cloudflare(context.cred.clone(), planned)),
+        _ if !planned.is_empty() => {
+            lag::ensure_no_write_is_undone(task, &diffs)?;
+            Ok(Step::Cloudflare(context.cred.clone(), planned))
+        }
         Some(hold) => Err(hold),
         None => Ok(Step::Done),
     }

@@ -13,7 +13,7 @@ use super::guard;
 use crate::model::request::request;
 use crate::model::{
     Act, Member, Observed, Outcome, Part, Read, ReadFault, ReadResponse, ReadTarget, Reply, Snapshot, Write,
-    context, hold_from_setting, unexpected_response,
+    context, hold_from_setting, lag, unexpected_response,
 };
 use crate::shape::object;
 use crate::shape::reading::is_idle;
@@ -99,6 +99,7 @@ pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
     let Some(endpoint) = fields.first().and_then(|field| endpoint_of(member.kind, field)) else { return };
     if matches!(outcome, Outcome::Done(_) | Outcome::Unknown(_)) {
         snapshot.memory.written.insert(part.member.clone(), now);
+        lag::record_changes(&mut snapshot.memory, part);
     }
     let fault = match outcome {
         Outcome::Done(Reply::Cloudflare(response)) => {

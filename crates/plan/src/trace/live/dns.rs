@@ -3,8 +3,10 @@
 use kinds::Reason;
 
 use super::state::{Destination, Live, Resolved, Zone, tunnel_of};
+use crate::dns::neighbours::is_web_only;
 use crate::dns::tunnel_target;
 use crate::model::finding::Step;
+use crate::model::listed;
 use crate::routing::index::TunnelSource;
 use crate::trace::aliases::Endless;
 use crate::trace::facts::{self, Facts, ZoneState, foreign_tunnel, is_foreign};
@@ -46,7 +48,9 @@ pub(in crate::trace) fn correct(facts: &Facts, live: &Live, host: &str, declared
         return result;
     };
     let mut corrector = Corrector { facts, live, host, declared, result };
+    corrector.add_delegation(zone);
     corrector.follow(zone);
+    corrector.add_dependent(zone);
     corrector.add_zone(zone);
     corrector.result
 }
@@ -77,6 +81,37 @@ impl Corrector<'_> {
             && let Some(doubt) = zone::certificate(self.facts, self.host, &zone.name, &zone.facts)
         {
             link.add_fault(Reason::CertificateNotCovering, doubt);
+        }
+    }
+
+    /// Resolvers never see the records below a delegation. Those of a partial zone ask its own name servers.
+    fn add_delegation(&mut self, zone: &Zone) {
+        let records = self.live.records.get(&zone.id);
+        if let Some((name, servers)) = records.and_then(|records| records.delegation(&zone.name, self.host))
+            && !zone.facts.is_partial
+        {
+            let why = format!(
+                "NS records delegate {name} to {}, so Cloudflare does not answer for it; delete them, or use another host",
+                listed(&Vec::from_iter(servers.iter().cloned()))
+            );
+            self.result.repair = Repair::None;
+            self.report(&why, true);
+        }
+    }
+
+    /// Warns of a record that needs the address of a host which is a tunnel's or a Worker's.
+    fn add_dependent(&mut self, zone: &Zone) {
+        let Some(records) = self.live.records.get(&zone.id) else { return };
+        let Some(dependent) = records.dependent(self.host) else { return };
+        let target = records.answering(self.host).and_then(|(_, record)| record.target.as_deref());
+        let mut domains = self.facts.hosts.get(self.host).into_iter().flat_map(|named| &named.domains);
+        let is_lost = target.is_some_and(|target| is_web_only("CNAME", target))
+            || domains.any(|domain| domain.is_attached && domain.has_record)
+            || self.result.way.is_balanced && !self.result.way.tunnels.is_empty();
+        if let Some(link) = self.result.way.links.get_mut(1).filter(|link| link.found.is_none())
+            && is_lost
+        {
+            link.add_fault(Reason::DNSRecordConflict, State::Warning.because(dependent.message(self.host)));
         }
     }
 

@@ -20,6 +20,7 @@ use super::state::{
     JudgedAddress, ListedApplication, Live, Logins, Organization, Record, Records, Subject, Tunnel,
     TunnelRules, TunnelStatus, Zone, digest,
 };
+use crate::dns::neighbours::Dependent;
 use crate::model::finding::{Entry, Step};
 use crate::model::{MemberId, ReadFault};
 use crate::routing::reconcile::NO_CONFIGURATION;
@@ -217,7 +218,13 @@ impl Records {
     fn add(&mut self, object: &Value) {
         let name = canonical(as_text(&object["name"]));
         self.names.insert(digest(name.as_str()));
-        let target = match as_text(&object["type"]) {
+        let [kind, content] = ["type", "content"].map(|field| as_text(&object[field]));
+        self.dependents.extend(Dependent::of(kind, &name, content));
+        let target = match kind {
+            "NS" => {
+                self.delegations.entry(name).or_default().insert(canonical(content));
+                return;
+            }
             "A" | "AAAA" => None,
             "CNAME" => {
                 let target = canonical(as_text(&object["content"]));

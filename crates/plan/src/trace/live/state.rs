@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use kinds::names::routing::TUNNEL_DOMAIN;
 
 use crate::dns::host::covering;
+use crate::dns::neighbours::Dependent;
 use crate::trace::address::{Address, Override};
 use crate::trace::aliases::{ALIASES_MAX, Endless};
 use crate::trace::checked::Unread;
@@ -72,6 +73,12 @@ pub(super) struct Records {
     pub(super) names: BTreeSet<u64>,
     /// The names that a CNAME points at. Thousands of records share one.
     pub(super) targets: BTreeSet<Arc<str>>,
+    /// The names with NS records, each with its name servers.
+    pub(super) delegations: BTreeMap<String, BTreeSet<String>>,
+    /// The records that need the address of a name.
+    pub(super) dependents: Vec<Dependent>,
+    /// The position of one of those for each name on its way.
+    needed: OnceLock<BTreeMap<String, usize>>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -206,6 +213,30 @@ impl Records {
             name = format!("*.{closest}");
         }
         self.addresses.get_key_value(name.as_str()).map(|(name, record)| (&**name, record))
+    }
+
+    /// Returns the name below the zone's apex that leaves a host to other name servers, with those. Their own addresses stay here.
+    pub(super) fn delegation<'r>(
+        &'r self,
+        zone: &str,
+        host: &'r str,
+    ) -> Option<(&'r str, &'r BTreeSet<String>)> {
+        let mut names = domains(host).take_while(|name| *name != zone);
+        let (name, servers) = names.find_map(|name| Some((name, self.delegations.get(name)?)))?;
+        (!servers.contains(host)).then_some((name, servers))
+    }
+
+    /// Returns a record that needs a host's address.
+    pub(super) fn dependent(&self, host: &str) -> Option<&Dependent> {
+        let needed = self.needed.get_or_init(|| {
+            let answering = |name: &str| {
+                let (name, record) = self.answering(name)?;
+                Some((name.to_owned(), record.target.as_deref().map(str::to_owned)))
+            };
+            let ways = self.dependents.iter().map(|dependent| dependent.way(answering)).enumerate().rev();
+            ways.flat_map(|(position, way)| way.into_iter().map(move |name| (name, position))).collect()
+        });
+        self.dependents.get(*needed.get(host)?)
     }
 }
 

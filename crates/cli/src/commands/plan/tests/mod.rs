@@ -15,6 +15,7 @@ mod generated_secrets;
 mod hostile;
 mod ingresses;
 mod limits;
+mod neighbours;
 mod output;
 pub(crate) mod publishers;
 mod pull_request;

@@ -62,7 +62,9 @@ impl Answer {
             route.record.as_ref().is_some_and(|record| text(record, "/content").ends_with(TUNNEL_DOMAIN));
         let gets = match route.outcome() {
             _ if backend.starts_with("http_status:4") => Gets::Nothing,
-            End::NoZone | End::NoRecord | End::NoAddress(_) | End::NoConfiguration => Gets::Nothing,
+            End::NoZone | End::NoRecord | End::NoAddress(_) | End::Delegated(_) | End::NoConfiguration => {
+                Gets::Nothing
+            }
             End::DnsOnly if needs_proxy => Gets::Error,
             // No plan sees Pods.
             End::Reached

@@ -25,7 +25,7 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
         return true;
     }
     match visit.route.outcome() {
-        End::NoZone | End::NoRecord | End::NoAddress(_) => {
+        End::NoZone | End::NoRecord | End::NoAddress(_) | End::Delegated(_) => {
             Excuse::UnmanagedRecord.covers(!visit.host.asks_for_record)
                 || Excuse::PausedWithoutZone.covers(is_paused_without_zone(visit))
         }
@@ -51,7 +51,10 @@ pub(super) fn excuses_entry(visit: &Visit<'_>) -> bool {
 
 fn is_unresolved(visit: &Visit<'_>) -> bool {
     visit.is_in_moved_zone()
-        || matches!(visit.route.outcome(), End::NoZone | End::NoRecord | End::NoAddress(_))
+        || matches!(
+            visit.route.outcome(),
+            End::NoZone | End::NoRecord | End::NoAddress(_) | End::Delegated(_)
+        )
 }
 
 /// The sandbox has no registrar, so nothing says which of the two gets the requests.

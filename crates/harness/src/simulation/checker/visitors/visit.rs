@@ -118,6 +118,7 @@ impl<'a> Visit<'a> {
             End::NoZone
             | End::NoRecord
             | End::NoAddress(_)
+            | End::Delegated(_)
             | End::Circle { .. }
             | End::Unmatched
             | End::NoPool

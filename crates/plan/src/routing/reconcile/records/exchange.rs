@@ -45,6 +45,6 @@ impl Records {
         }
         let leaving = Leaving { records: cx.resources.offered_records(), ..Leaving::default() };
         let is_served = |host: &str| matches!(self.desired.hosts.get(host), Some(DesiredHost::Serve { .. }));
-        self.former = leaving.take_out(&self.facts.zone.name, live, is_served);
+        self.former = leaving.take_out(&self.facts.zone.name, live, is_served, is_served);
     }
 }

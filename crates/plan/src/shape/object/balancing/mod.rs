@@ -5,6 +5,7 @@
 //!
 //! - another namespace or another owner has the host, or a custom domain does;
 //! - the host has a record that kflare does not manage, and the resource does not ask to adopt;
+//! - it has a tunnel, and another record, such as an MX record, needs the host's address;
 //! - it is a wildcard, and the record of a route below it would win.
 //!
 //! A load balancer or a pool waits with `HostNotServed` (`origins`) if:
@@ -115,10 +116,11 @@ fn check_host(task: &ApplyTask<'_>, is_served: bool) -> Result<Option<Step>, Hol
         return Ok(Some(Step::Registry(registry::RegistryRequest::fresh())));
     }
     let facts = overriding::read(&mut reads, &host);
+    let has_tunnel = origins::read(&mut reads, &wanted, &live).has_tunnel();
     if let Some(step) = reads.wait()? {
         return Ok(Some(step));
     }
-    overriding::ensure_may_override(task, &host, &facts, is_served)?;
+    overriding::ensure_may_override(task, &host, &facts, is_served, has_tunnel)?;
     Ok(None)
 }
 

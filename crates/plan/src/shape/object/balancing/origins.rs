@@ -66,6 +66,13 @@ pub(super) struct OriginFacts {
     hosts: Vec<JoinedHost>,
 }
 
+impl OriginFacts {
+    /// Whether a tunnel gets requests after the write.
+    pub(super) fn has_tunnel(&self) -> bool {
+        !self.tunnels.wanted.is_empty()
+    }
+}
+
 /// A load balancer that is to answer without Cloudflare's proxy.
 enum Unproxied {
     /// It does so already.

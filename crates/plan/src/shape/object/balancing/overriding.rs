@@ -34,6 +34,7 @@ pub(super) fn ensure_may_override(
     host: &str,
     facts: &HostFacts,
     is_served: bool,
+    has_tunnel: bool,
 ) -> Result<(), Hold> {
     let ApplyTask { snapshot, member, context, .. } = *task;
     let live =
@@ -46,6 +47,7 @@ pub(super) fn ensure_may_override(
     let request = dns::PermitRequest {
         namespace: host_claims::confined_namespace(member, host),
         take_from: registration::take_from(member),
+        is_web_only: has_tunnel && !is_served,
         ..dns::PermitRequest::new(Writer::LoadBalancer, Action::Serve, host, "CNAME")
     };
     let registry = member.registry.as_deref();

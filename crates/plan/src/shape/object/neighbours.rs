@@ -1,0 +1,171 @@
+//! Applies [`dns::neighbours`](crate::dns::neighbours) to DNSRecords, and keeps a new address off a name that has one which
+//! nobody manages.
+//!
+//! A second mail policy needs no check here, because it has the key of the first.
+
+use kinds::hooks::dns_record::POLICY;
+use kinds::hooks::domain_name::canonical;
+use kinds::json::text;
+use kinds::names::routing::RECORD_KIND;
+use kinds::{Reason, names};
+use serde_json::Value;
+
+use crate::dns::is_address;
+use crate::dns::neighbours::{Dependents, contradiction, is_web_only, only_one};
+use crate::limits::{LOST_NAME_BYTES_MAX, POLL_INTERVAL_MIN};
+use crate::model::{
+    Adoption, ApplyTask, Desired, Hold, Member, Snapshot, context, full_key, listed, policy, reading_context,
+    secret_content, shortened,
+};
+use crate::ownership::registration;
+
+/// Returns what a DNSRecord asks for, and `None` for any other kind.
+pub(super) fn desired(member: &Member) -> Option<&Desired> {
+    if member.kind.name != RECORD_KIND {
+        return None;
+    }
+    context::desired(member, &reading_context(member).ok()?).ok()
+}
+
+pub(super) fn zone_name(member: &Member) -> String {
+    let zone = member.kind.parent().and_then(|parent| member.references.get(parent.field)?.found());
+    canonical(zone.map_or("", |zone| text(&zone.spec, "name")))
+}
+
+fn leads_to_web_only(record: &Value) -> bool {
+    is_web_only(text(record, "type"), text(record, "content"))
+}
+
+/// Whether the member may be about to give up its name's address. Only the zone's whole list shows who needs that.
+pub(super) fn needs_list(member: &Member) -> bool {
+    if member.object.is_deleting() {
+        return member.host_successor.is_some();
+    }
+    !member.live.seen().is_some_and(leads_to_web_only)
+        && desired(member).is_some_and(|desired| leads_to_web_only(&desired.canonical))
+}
+
+/// Notes why the member's name must keep its address, if it must.
+pub(super) fn note_dependent(member: &mut Member, dependents: &Dependents) {
+    let name = match member.live.seen() {
+        Some(live) => text(live, "name"),
+        None => desired(member).map_or("", |desired| text(&desired.canonical, "name")),
+    };
+    member.progress.dependent =
+        dependents.objection(name).map(|why| format!("{name} keeps its address: {why}").into());
+}
+
+/// Fails if the member would give a name to a tunnel or a Worker while another record needs its address.
+pub(super) fn ensure_nothing_depends(member: &Member) -> Result<(), Hold> {
+    match &member.progress.dependent {
+        Some(why) if needs_list(member) && !policy::is_observed(member) => Err(Hold {
+            may_clear: true,
+            is_collision: true,
+            ..Hold::new(member.kind.identity.conflict, &**why)
+        }),
+        _ => Ok(()),
+    }
+}
+
+/// Fails if a new record would share its name with one that it contradicts, or with an address that nobody manages.
+pub(super) fn ensure_may_join(task: &ApplyTask<'_>) -> Result<(), Hold> {
+    let ApplyTask { snapshot, member, desired, .. } = *task;
+    // After the creating annotation, the lookup may show a record that this reconcile has deleted.
+    if member.kind.name != RECORD_KIND || member.progress.create.has_begun() {
+        return Ok(());
+    }
+    let [kind, name, content] = ["type", "name", "content"].map(|field| text(&desired.canonical, field));
+    let adopt = format!("annotate this resource with {}: adopt to replace it", names::ADOPTION_POLICY);
+    let contradicting = member.found.seen().into_iter().flatten().find_map(|other| {
+        let why = contradiction(kind, name, content, text(other, "content"))?;
+        Some(match snapshot.other_holder(task.id, text(other, "id")) {
+            Some(holder) => format!("{why}, and {holder} has another; delete one of the two"),
+            None => format!("{why}, and {name} has another; {adopt}"),
+        })
+    });
+    let addresses = unmanaged_addresses(snapshot, member);
+    let message = match contradicting {
+        Some(message) => message,
+        None if addresses.is_empty() => return Ok(()),
+        None => format!(
+            "{name} already has the address {}, which no resource manages, so some visitors would still get it; {adopt}, \
+             or, to keep both, first adopt it with a DNSRecord of its own",
+            listed(&addresses)
+        ),
+    };
+    let hold = Hold::new(Reason::AlreadyExists, secret_content::hide_in_text(member, message));
+    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), may_clear: true, is_collision: true, ..hold })
+}
+
+/// The other records with the member's name and type.
+fn others(member: &Member) -> impl Iterator<Item = &Value> {
+    let own = member.live.seen().and_then(|live| member.kind.id_of(live));
+    member.found.seen().into_iter().flatten().filter(move |record| member.kind.id_of(record) != own)
+}
+
+/// The addresses beside the member's that neither a resource, another cluster, a DNSPublisher nor external-dns holds.
+fn unmanaged_addresses(snapshot: &Snapshot, member: &Member) -> Vec<String> {
+    let is_unmanaged = |record: &&Value| {
+        let id = text(record, "id");
+        matches!(text(record, "type"), "A" | "AAAA")
+            && snapshot.other_holder(&member.id(), id).is_none()
+            && !member.progress.rivals.contains_key(id)
+            && !registration::is_registered(member, id)
+    };
+    others(member).filter(is_unmanaged).map(|record| text(record, "content").to_owned()).collect()
+}
+
+/// Returns the warning for a record that exists beside one which would keep it from being created.
+pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
+    if member.kind.name != RECORD_KIND {
+        return None;
+    }
+    let own = member.live.seen()?;
+    let [kind, name, content] = ["type", "name", "content"].map(|field| text(own, field));
+    let contradicting = others(member).find_map(|other| {
+        let why = contradiction(kind, name, content, text(other, "content"))?;
+        let other =
+            shortened(&secret_content::hide_in_text(member, member.kind.title(other)), LOST_NAME_BYTES_MAX);
+        Some(format!("{why}, and there is also {other}; merge the two, and delete one"))
+    });
+    let addresses = unmanaged_addresses(snapshot, member);
+    contradicting.or_else(|| {
+        let message = format!(
+            "the name also answers with {}, which no resource of this cluster manages; if that address is outdated, \
+             delete its record in Cloudflare",
+            addresses.join(", ")
+        );
+        (!addresses.is_empty()).then(|| secret_content::hide_in_text(member, message))
+    })
+}
+
+/// Adds to the refusal of a new record what its advice would cost.
+pub(super) fn explain(task: &ApplyTask<'_>, hold: Hold) -> Hold {
+    let ApplyTask { snapshot, member, context, desired, .. } = *task;
+    let is_conflict = [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason);
+    if member.kind.name != RECORD_KIND || !is_conflict {
+        return hold;
+    }
+    let has_key = |record: &Value| full_key(member, record, &context.parents) == desired.key;
+    let exists = member.found.seen().into_iter().flatten().any(has_key);
+    let [kind, name] = ["type", "name"].map(|field| text(&desired.canonical, field));
+    let server = if is_address(kind) { snapshot.deletions.former_holders.server(name) } else { None };
+    let message = match (desired.key_parts.get(POLICY), server) {
+        (Some(sort), _) => format!("{}, so merge the two into one spec: {}", only_one(sort), hold.message),
+        (None, Some(server)) if hold.reason == Reason::AlreadyExists => {
+            let advice = match policy::adoption(&member.object) {
+                Ok(Adoption::Never) if exists => {
+                    format!("annotate it with {}: adopt", names::ADOPTION_POLICY)
+                }
+                _ if exists => hold.message,
+                _ => format!("remove the host from {server}"),
+            };
+            format!(
+                "{server} serves {name}, and loses it to this DNSRecord once that is written; to keep the host there, delete \
+                 this DNSRecord; to take it: {advice}"
+            )
+        }
+        _ => hold.message,
+    };
+    Hold { message, ..hold }
+}
