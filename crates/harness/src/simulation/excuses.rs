@@ -63,6 +63,7 @@ excuses! {
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
     PausedBeforeCreate: "a custom domain or load balancer was paused before it was created",
     PrivateHostname: "a private hostname was also public, without a manifest of the same cluster",
+    UnseenMailRecord: "another writer added a mail record between kflare's read and its write",
     // The host check or the edge cannot tell.
     UnreadHosts: "a zone, record or tunnel changed in Cloudflare while the token's Secret was unusable",
     PausedAccount: "a zone, record or tunnel changed in Cloudflare while a paused account hid that its Secret was unusable",

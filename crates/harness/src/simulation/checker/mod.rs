@@ -17,6 +17,7 @@ mod ingress;
 mod ingress_model;
 mod known_limits;
 mod leaks;
+mod mail;
 mod nginx_model;
 mod oracle;
 mod ownership;
@@ -80,6 +81,7 @@ fn in_every_cluster(world: &World, of_cluster: fn(&World, &History) -> Problems)
     assert!(world.options().history, "without its history a world shows nothing");
     let mut problems = Problems { safety: leaks::exposed(world), other: violations(&world.cloudflare) };
     problems.safety.extend(grants::ungranted(world));
+    problems.safety.extend(mail::broken(world));
     problems.safety.extend(rules::replacements(&world.cloudflare.log().lines()));
     if !has_several_clusters(world) {
         problems.append(of_cluster(world, &History::of(world)));

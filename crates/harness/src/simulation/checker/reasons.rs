@@ -7,7 +7,7 @@ use super::super::object::{annotation, is_going, is_ready, key, label as label_o
 use super::account::{self, Held};
 use super::ingress_model::{is_prepared, recorded_hosts};
 use super::oracle::{Oracle, Subject};
-use super::{ready, tenants};
+use super::{mail, ready, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, full_name, named_ids};
 use crate::world::World;
@@ -113,7 +113,7 @@ impl Subject<'_> {
                     || self.has_other_tunnel()
                     || self.was_pointed_away(message)
             }
-            "RecordConflict" => self.has_rival(),
+            "RecordConflict" => self.has_rival() || self.would_break_mail(),
             "NotFound" => self.adopts_by_id() || self.has_nothing_to_adopt(),
             "AdoptionAmbiguous" => self.others_at_place() > 1 || self.zones_of_name() > 1,
             "AdoptionMismatch" => self.adopts_by_id() || self.is_mislabelled(),
@@ -366,9 +366,15 @@ impl Subject<'_> {
     fn would_be(&self, record: &Value) -> bool {
         let Some((zone, _)) = self.place() else { return false };
         match self.world.cloudflare.judge_record(&zone, None, &ready::body(&self.object["spec"])) {
+            Ok(wanted) if mail::policy(&wanted).is_some() => mail::policy(&wanted) == mail::policy(record),
             Ok(wanted) => ["type", "content"].iter().all(|field| wanted[field] == record[field]),
             Err(_) => true,
         }
+    }
+
+    fn would_break_mail(&self) -> bool {
+        let Some((zone, name)) = self.place() else { return false };
+        mail::is_refused(&self.object["spec"], &name, &self.world.cloudflare.records(&zone))
     }
 
     /// True when Cloudflare would refuse it now, too.

@@ -6,7 +6,8 @@ use kinds::names::gateway::ADOPT_HOSTS;
 use kinds::names::{ADOPTION_POLICY, ALLOWED_NAMESPACES, API_VERSION, DELETION_POLICY, TAKE_FROM};
 use serde_json::{Value, json};
 
-use super::{GeneratedWorld, Generator, Group, SECOND_CLUSTER, SLOW_EVERY, objects, tenants};
+use super::objects::apply;
+use super::{GeneratedWorld, Generator, Group, SECOND_CLUSTER, SLOW_EVERY, mail, objects, tenants};
 use crate::random::Random;
 use crate::world::FIRST_CLUSTER;
 
@@ -72,7 +73,8 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
         }
         match base.random.below(10) {
             0..7 => {
-                let line = Edit { random: &mut base.random, cluster, takes_hosts }.draw();
+                let host = HOSTS[base.random.below(HOSTS.len())];
+                let line = Edit { random: &mut base.random, cluster, takes_hosts }.draw(host);
                 base.line(line);
                 if base.random.chance(40) {
                     base.time();
@@ -82,7 +84,17 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
             _ => base.time(),
         }
     }
-    GeneratedWorld { seed, world, lines: base.lines, is_repaired: false }
+    with_mail(GeneratedWorld { seed, world, lines: base.lines, is_repaired: false }, takes_hosts)
+}
+
+/// Makes one of the hosts the name of a mail server, and goes on editing.
+fn with_mail(drawn: GeneratedWorld, takes_hosts: bool) -> GeneratedWorld {
+    let server = HOSTS[Random::new(!drawn.seed).below(HOSTS.len())];
+    let first = vec![format!("cf create record {server} A content=192.0.2.7")];
+    mail::append(drawn, ("example.com", server), first, &[FIRST_CLUSTER, SECOND_CLUSTER], |random| {
+        let cluster = &CLUSTERS[random.below(CLUSTERS.len())];
+        vec![format!("cluster {}", cluster.name), Edit { random, cluster, takes_hosts }.draw(server)]
+    })
 }
 
 fn world(base: &mut Generator, seed: u64) -> String {
@@ -99,13 +111,6 @@ fn world(base: &mut Generator, seed: u64) -> String {
         world += " hosts=namespace";
     }
     world
-}
-
-pub(super) fn apply(api_version: &str, kind: &str, metadata: &Value, spec: &Value) -> String {
-    format!(
-        "apply {}",
-        json!({ "apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": spec })
-    )
 }
 
 impl Cluster {
@@ -151,8 +156,8 @@ struct Edit<'a> {
 }
 
 impl Edit<'_> {
-    fn draw(&mut self) -> String {
-        let (host, tenant) = (HOSTS[self.random.below(HOSTS.len())], self.random.below(NAMESPACES.len()));
+    fn draw(&mut self, host: &str) -> String {
+        let tenant = self.random.below(NAMESPACES.len());
         let (name, namespace) = (&host[..2], NAMESPACES[tenant]);
         match self.random.below(24) {
             0..4 => self.service(host, tenant),

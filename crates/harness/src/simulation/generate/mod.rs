@@ -11,6 +11,7 @@ mod gateway;
 mod grants;
 mod ingress;
 pub(super) mod last_edit;
+mod mail;
 mod mixed;
 mod moves;
 mod objects;
@@ -37,6 +38,7 @@ pub use self::pair::FIRST_PAIR_SEED;
 pub use self::publisher::FIRST_PUBLISHER_SEED;
 pub(super) use self::values::with_values;
 use crate::random::Random;
+use crate::world::FIRST_CLUSTER;
 
 /// Things that happen after the first manifests.
 const EVENTS_MAX: usize = 30;
@@ -90,9 +92,11 @@ pub fn draw(seed: u64) -> GeneratedWorld {
         FIRST_MIXED_SEED.. => mixed::draw(seed),
         FIRST_GRANTS_SEED.. => grants::draw(seed),
         FIRST_PUBLISHER_SEED.. => publisher::draw(seed),
-        FIRST_CLUSTERS_SEED.. => clusters::add(one_cluster(seed)),
+        FIRST_CLUSTERS_SEED.. => {
+            mail::add(clusters::add(one_cluster(seed)), &[FIRST_CLUSTER, SECOND_CLUSTER])
+        }
         FIRST_ACCESS_SEED.. => access::draw(seed),
-        _ => one_cluster(seed),
+        _ => mail::add(one_cluster(seed), &[FIRST_CLUSTER]),
     }
 }
 

@@ -5,7 +5,7 @@
 use kinds::names::{ACCESS, API_VERSION};
 use serde_json::{Value, json};
 
-use super::mixed::apply;
+use super::objects::apply;
 use super::{GeneratedWorld, SLOW_EVERY};
 use crate::random::Random;
 

@@ -241,3 +241,11 @@ pub(in super::super) fn secret_manifest(name: &str, entries: &[(&str, &str)]) ->
     let metadata = json!({ "name": name, "namespace": SECRET_NAMESPACE });
     json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": data })
 }
+
+/// Returns the line that applies an object.
+pub(super) fn apply(api_version: &str, kind: &str, metadata: &Value, spec: &Value) -> String {
+    format!(
+        "apply {}",
+        json!({ "apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": spec })
+    )
+}

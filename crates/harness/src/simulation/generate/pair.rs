@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use kinds::names::{ACCESS, ADOPTION_POLICY, API_VERSION};
 use serde_json::{Value, json};
 
-use super::mixed::apply;
+use super::objects::apply;
 use super::{GeneratedWorld, SECOND_CLUSTER, SLOW_EVERY};
 use crate::random::Random;
 use crate::world::FIRST_CLUSTER;

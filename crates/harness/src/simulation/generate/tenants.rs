@@ -4,7 +4,7 @@
 use kinds::names::{ALLOWED_NAMESPACES, API_VERSION};
 use serde_json::{Value, json};
 
-use super::mixed::apply;
+use super::objects::apply;
 use crate::random::Random;
 
 /// The target of every ExternalName Service. Nothing in its spelling shows that it is a Service of another namespace.
