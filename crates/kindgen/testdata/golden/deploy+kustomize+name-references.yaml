@@ -1,5 +1,6 @@
 # Generated from kinds/*.toml by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
+# Give a DNSPublisher the `metadata.namespace` of its ConfigMaps, or kustomize does not update their names in it.
 nameReference:
   # kustomize does not know these references of routes either.
   - {kind: IngressClass, fieldSpecs: [{kind: Ingress, path: spec/ingressClassName}]}
