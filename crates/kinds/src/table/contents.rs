@@ -2,9 +2,6 @@
 
 use serde_json::Value;
 
-use super::{Field, Kind};
-use crate::Resource;
-
 /// One place where an object may have something that no manifest brings back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Contents {
@@ -41,24 +38,6 @@ impl Contents {
             Some(Value::Number(count)) => count.as_f64() == Some(0.0),
             Some(Value::String(word)) => self.empty.contains(&word.as_str()),
             Some(_) => false,
-        }
-    }
-}
-
-impl Kind {
-    /// Returns the field whose entries are all of an object's contents, such as the items of a list.
-    #[must_use]
-    pub fn contents_field(&self) -> Option<&'static Field> {
-        let [contents] = self.contents else { return None };
-        self.fields.iter().find(|field| field.own_call.is_some_and(|call| call.path == contents.path))
-    }
-
-    /// Returns what the deletion of a resource's object may destroy for good. Contents that the spec sets come back with it.
-    #[must_use]
-    pub fn loss_for(&self, resource: &Resource) -> Option<&'static str> {
-        match self.contents_field() {
-            Some(field) if !resource.spec[field.name].is_null() => None,
-            _ => self.loses,
         }
     }
 }

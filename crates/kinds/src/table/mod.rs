@@ -450,4 +450,20 @@ impl Kind {
     pub fn only_labelled(&self, resource: &Resource, external: &str) -> bool {
         self.identity.spec.is_none() && resource.status_str(self.identity.status) != Some(external)
     }
+
+    /// Returns the field whose entries are all of an object's contents, such as the items of a list.
+    #[must_use]
+    pub fn contents_field(&self) -> Option<&'static Field> {
+        let [contents] = self.contents else { return None };
+        self.fields.iter().find(|field| field.own_call.is_some_and(|call| call.path == contents.path))
+    }
+
+    /// Returns what the deletion of a resource's object may destroy for good. Contents that the spec sets come back with it.
+    #[must_use]
+    pub fn loss_for(&self, resource: &Resource) -> Option<&'static str> {
+        match self.contents_field() {
+            Some(field) if !resource.spec[field.name].is_null() => None,
+            _ => self.loses,
+        }
+    }
 }
