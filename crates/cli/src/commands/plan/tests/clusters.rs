@@ -93,11 +93,9 @@ fn hosts_follow_a_changed_tunnel_name_unless_that_tunnel_has_others() {
         let text = plan_text(&runner.world, manifests).await;
         assert!(text.contains("Rules of tunnel new") && text.contains("Rules of tunnel staging"), "{text}");
         assert!(!text.contains("Conflict") && !text.contains("does not settle"), "{text}");
-        println!("{text}");
         perform(runner, "cluster staging tunnel=edge").await;
         let text = plan_text(&runner.world, manifests).await;
         assert!(text.contains("TunnelConfigurationConflict") && text.contains("(web.example.com)"), "{text}");
-        println!("{text}");
     });
 }
 

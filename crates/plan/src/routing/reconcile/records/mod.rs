@@ -234,10 +234,7 @@ impl Records {
             facts: facts.clone(),
             began: cx.now,
             time,
-            leaving: index
-                .within(account)
-                .flat_map(|(_, served)| served.rules.leaving.keys().chain(&served.rules.withdrawn).cloned())
-                .collect(),
+            leaving: BTreeSet::new(),
             view,
             source,
             tunnels,
@@ -256,7 +253,9 @@ impl Records {
             elsewhere: BTreeSet::new(),
             detached: None,
         };
-        records.leaving = records.leaving.iter().filter(|host| records.is_here(host)).cloned().collect();
+        let rules = index.within(account).map(|(_, served)| &served.rules);
+        let leaving = rules.flat_map(|rules| rules.leaving.keys().chain(&rules.withdrawn));
+        records.leaving = leaving.filter(|host| records.is_here(host)).cloned().collect();
         for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
             if let DesiredHost::Serve { attributes, .. } = desired {
                 Arc::make_mut(attributes).tags = None;
