@@ -411,8 +411,8 @@ reasons! {
     /// Event on an Ingress: its finalizer stays because kflare may not remove its tunnel rules or DNS records. The
     /// message says why, and how to finish the deletion.
     DeletionBlocked => Wait,
-    /// Event on an Ingress: the tunnel has rules that kflare did not create, so nothing is written. Use another tunnel,
-    /// or set `--adopt-tunnel-configuration`, which deletes the rules that no Ingress declares.
+    /// Event on a route: the tunnel has rules that kflare did not create, or hosts that no route here names, so nothing is
+    /// written. Use another tunnel, add the routes, or set `--adopt-tunnel-configuration`, which deletes the other rules.
     TunnelConfigurationConflict => Look,
     /// Event on a Tunnel or on kflare's own Deployment: an object with the name that kflare needs for cloudflared
     /// already exists, and kflare does not manage it or cannot update it. The object is left unchanged. If nothing
