@@ -1509,7 +1509,8 @@ spec:
                       type: boolean
                     require:
                       description: A user must also match all of these rules, which
-                        have the form of `include`.
+                        have the form of `include`. To ask for one of several countries
+                        or addresses, require a group that includes them.
                       items:
                         maxProperties: 1
                         minProperties: 1
@@ -3543,7 +3544,8 @@ spec:
                 type: string
               require:
                 description: A user must also match all of these rules, which have
-                  the form of `include`.
+                  the form of `include`. To ask for one of several countries or addresses,
+                  require a group that includes them.
                 items:
                   maxProperties: 1
                   minProperties: 1
@@ -6020,7 +6022,8 @@ spec:
                 type: boolean
               require:
                 description: A user must also match all of these rules, which have
-                  the form of `include`.
+                  the form of `include`. To ask for one of several countries or addresses,
+                  require a group that includes them.
                 items:
                   maxProperties: 1
                   minProperties: 1
@@ -8449,7 +8452,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -8859,7 +8863,8 @@ spec:
                   rule: (self.mode == 'override_origin') == has(self.default)
               cache:
                 description: '`true` makes matching responses eligible for caching,
-                  and `false` bypasses the cache.'
+                  and `false` bypasses the cache. A bypass comes after the other rules
+                  of its `priority`, so that it wins.'
                 type: boolean
               cacheKey:
                 description: The parts of a request that select the cached response.
@@ -9175,7 +9180,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -10223,7 +10229,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -10534,7 +10541,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -10859,7 +10867,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -13746,6 +13755,7 @@ spec:
         description: An IPList is a list of IP addresses and ranges that rule expressions
           can use as `$name`. Cloudflare replaces the items asynchronously and all
           at once. `Ready` is true when the list holds exactly the items in the spec.
+          Without `items`, another tool can fill the list.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -13781,10 +13791,10 @@ spec:
                 maxLength: 500
                 type: string
               items:
-                description: The addresses and ranges. kflare removes any other item,
-                  so omitting this field empties the list. A list with items is not
-                  adopted without it. Order and notation do not matter, and an address
-                  may appear only once in any notation.
+                description: The addresses and ranges. kflare removes any other item.
+                  If this has never been set, kflare leaves the items alone. Order
+                  and notation do not matter, and an address may appear only once
+                  in any notation.
                 items:
                   properties:
                     comment:
@@ -15281,7 +15291,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -15977,7 +15988,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -16418,7 +16430,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -17451,7 +17464,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -18644,7 +18658,8 @@ spec:
                 type: integer
               messageRetentionPeriod:
                 description: Seconds for which a message is kept if it is not consumed.
-                  The default depends on the account's plan.
+                  The default depends on the account's plan. While the queue has messages,
+                  a shorter period needs a confirmation (docs/deletion.md#confirm-an-expiry).
                 format: int32
                 maximum: 1209600
                 minimum: 60
@@ -18967,7 +18982,8 @@ spec:
                       properties:
                         prefix:
                           description: The start of their keys. The empty string selects
-                            the whole bucket.
+                            the whole bucket, so a deletion in an existing bucket
+                            then needs a confirmation (docs/deletion.md#confirm-an-expiry).
                           maxLength: 1024
                           type: string
                       required:
@@ -19610,7 +19626,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -19992,7 +20009,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -20281,7 +20299,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -22180,7 +22199,8 @@ spec:
               priority:
                 description: Order among kflare's rules in the same zone and phase,
                   across all namespaces. Lower values come first, and unset means
-                  0. Rules with the same priority are ordered by namespace, then name.
+                  0. Rules with the same priority are ordered by namespace, then name,
+                  with a few exceptions (docs/rules.md#order-rules).
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648

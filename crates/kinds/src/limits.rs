@@ -26,6 +26,10 @@ fn has_free_limits(plan: &str) -> bool {
 /// How often health is read. One list serves all pools of an account, and Cloudflare's own alerts are faster anyway.
 pub const HEALTH_RECHECK: std::time::Duration = std::time::Duration::from_secs(120);
 
+/// The number of earlier tunnel rules of one hostname that are searched for one that hides a rule. The search is quadratic,
+/// and a configuration can have 19,000 rules.
+pub(crate) const HIDING_RULES_MAX: usize = 256;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -41,7 +45,3 @@ mod tests {
         assert_eq!((dns_batch("partners_pro"), dns_comment("partners_pro")), (3_500, 500));
     }
 }
-
-/// The number of earlier tunnel rules of one hostname that are searched for one that hides a rule. The search is quadratic,
-/// and a configuration can have 19,000 rules.
-pub(crate) const HIDING_RULES_MAX: usize = 256;

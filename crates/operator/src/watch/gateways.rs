@@ -18,7 +18,11 @@ use crate::limits::{GATEWAY_API_DENIED_INTERVAL, GATEWAY_API_POLL_INTERVAL};
 use crate::state::Shared;
 
 /// Ends the warnings about rules that are kept.
-const HOW_TO_REMOVE: &str = "to remove them, let kflare serve Gateway API again and delete the Gateways, or remove annotation kflare.dev/serves-gateways from kflare's Lease";
+fn how_to_remove() -> String {
+    format!(
+        "to remove them, let kflare serve Gateway API again and delete the Gateways, or remove annotation {SERVES_GATEWAYS} from kflare's Lease"
+    )
+}
 
 /// The reason why Gateway API cannot be watched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,7 +105,8 @@ pub async fn keep_served(client: Client, config: Config, shared: Arc<Shared>) {
         }
         if !std::mem::replace(&mut has_warned, true) {
             tracing::warn!(
-                "Gateway API is off, so tunnel rules and DNS records that may belong to Gateways are kept; {HOW_TO_REMOVE}"
+                "Gateway API is off, so tunnel rules and DNS records that may belong to Gateways are kept; {}",
+                how_to_remove()
             );
         }
         tokio::time::sleep(timings.pause(GATEWAY_API_POLL_INTERVAL)).await;
@@ -142,7 +147,7 @@ fn log(obstacle: Obstacle, may_be_served: bool) {
         Obstacle::Failed => "Gateway API objects cannot be listed at the moment",
     };
     if may_be_served {
-        tracing::warn!("{why}, so tunnel rules that may belong to Gateways are kept; {HOW_TO_REMOVE}");
+        tracing::warn!("{why}, so tunnel rules that may belong to Gateways are kept; {}", how_to_remove());
     } else {
         tracing::info!("{why}, so no Gateway is served");
     }

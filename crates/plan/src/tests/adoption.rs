@@ -23,7 +23,7 @@ live:
             stage
               PATCH /zones/0000000000000000000000000000abcd/dns_records/r2 {"content":"192.0.2.9"} as kflare/token/CF_API_TOKEN
                 DNSRecord apps/a update [content: "192.0.2.2" -> "192.0.2.9"] (label claims r2)
-            status: DNSRecord apps/a Ready=True Synced: DNSRecord is in sync with Cloudflare
+            status: DNSRecord apps/a Ready=True Synced: DNSRecord is in sync with Cloudflare; the name also answers with 192.0.2.1, which no resource of this cluster manages; if that address is outdated, delete its record in Cloudflare
             next: DNSRecord apps/a Drift
         "#]],
     );

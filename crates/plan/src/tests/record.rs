@@ -159,8 +159,14 @@ live:
 - {id: r2, type: TXT, name: example.com, content: '\"site-verification=abc\"', ttl: 1, proxied: false}
 ",
         &expect![[r#"
-            status: DNSRecord apps/spf Ready=False AdoptionAmbiguous: several objects match (r1, r2); choose the one to adopt with annotation kflare.dev/adopt-id
-            next: DNSRecord apps/spf Resync
+            stage
+              PATCH DNSRecord apps/spf {"metadata":{"annotations":{"kflare.dev/adopted":"true","kflare.dev/creating":null},"finalizers":["kflare.dev/finalizer"],"labels":{"kflare.dev/record-id":"r1"},"resourceVersion":"","uid":"uid-spf"}}
+                DNSRecord apps/spf prepare (no ownership proof needed)
+            stage
+              PATCH /zones/0000000000000000000000000000abcd/dns_records/r1 {"content":"\"v=spf1 include:_spf.example.net -all\""} as kflare/token/CF_API_TOKEN
+                DNSRecord apps/spf update [content: "v=spf1 -all" -> "v=spf1 include:_spf.example.net -all"] (label claims r1)
+            status: DNSRecord apps/spf Ready=True Synced: DNSRecord is in sync with Cloudflare
+            next: DNSRecord apps/spf Drift
         "#]],
     );
 }

@@ -18,7 +18,8 @@ use plan::connector::{
 };
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use plan::model::namespace_owner;
-use plan::routing::index::{ConnectorNeed, ConnectorPlace, RunningTunnels, TunnelSource, TunnelToken};
+use plan::routing::index::previous::{ConnectorPlace, RunningTunnels};
+use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
 use plan::routing::model::sources::CLASS;
 use plan::routing::reconcile::{Answers, Endpoint, ReconcileError};
 use plan::{Event, Lookup, MemberId, NextCheck};

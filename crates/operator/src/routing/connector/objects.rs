@@ -14,7 +14,8 @@ use kube::core::PartialObjectMeta;
 use plan::Lookup;
 use plan::connector::{Apply, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
 use plan::limits::CONNECTOR_POLL_INTERVAL;
-use plan::routing::index::{RunningTunnels, TunnelToken};
+use plan::routing::index::TunnelToken;
+use plan::routing::index::previous::RunningTunnels;
 use plan::routing::reconcile::ReconcileError;
 use serde_json::{Value, json};
 

@@ -22,7 +22,7 @@ pub(crate) mod mass_removal;
 mod memory;
 pub mod observation;
 pub mod preview;
-mod previous;
+pub mod previous;
 mod publishers;
 mod recheck;
 mod requested;
@@ -51,7 +51,6 @@ pub(crate) use self::last_sync::{
 };
 pub(crate) use self::mass_removal::Removal;
 pub use self::memory::Memory;
-pub use self::previous::{ConnectorPlace, RunningTunnels};
 pub use self::settings::Settings;
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub use self::stored_marks::blocked_hosts;

@@ -77,12 +77,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     }
     neighbours::ensure_nothing_depends(member)?;
     let taken = take_over(task, &standing);
-    let is_conflict =
-        |hold: &Hold| [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason);
-    if taken
-        .as_ref()
-        .map_or_else(is_conflict, |step| step.is_none() && replace::is_obstructed(snapshot, member))
-    {
+    if is_in_the_way(task, &taken) {
         match replace::deletions(task)? {
             Replacement::After(step) => return Ok(step),
             Replacement::With(deletions) => {
@@ -104,6 +99,17 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         }
         Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
         Err(hold) => identical::adopt_or(task, hold).map_err(|hold| neighbours::explain(task, hold)),
+    }
+}
+
+/// Whether the outcome of an adoption shows, or may hide, an object that keeps the member from creating its own.
+fn is_in_the_way(
+    ApplyTask { snapshot, member, .. }: &ApplyTask<'_>,
+    taken: &Result<Option<Step>, Hold>,
+) -> bool {
+    match taken {
+        Ok(step) => step.is_none() && replace::is_obstructed(snapshot, member),
+        Err(hold) => [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason),
     }
 }
 

@@ -160,7 +160,7 @@ a\.b TXT x
               7  DNSRecord
 
         Skipped:
-          DNSRecord MX example.com mail.eu.example.com (line 5): it differs from line 4 only in its priority, and Cloudflare allows one of them
+          DNSRecord MX example.com mail.eu.example.com (line 5): it differs from line 4 only in its priority, and a name can have only one of them
           DNSRecord A app.example.com 192.0.2.1 (line 7): it has a Route 53 routing policy, but Cloudflare would answer with every record; remove the comment from those to keep
           DNSRecord A app.example.com 192.0.2.2 (line 8): it has a Route 53 routing policy, but Cloudflare would answer with every record; remove the comment from those to keep
           DNSRecord TXT a\046b.example.com x (line 12): its name has an escaped character that a DNSRecord cannot hold

@@ -89,7 +89,7 @@ fn a_dropped_rule_is_no_outage_if_another_serves_its_path() {
     let canary = gateway() + &site("site", "https", &format!("{{{with_header}}}, {{{TO_WEB}}}"));
     assert_verdict(&canary, Expected { host: SITE, ..warns("cannot match more than the host and path") });
     // With a filter, it closes the path instead.
-    let closing = format!("{{{TO_WEB}}}, {{{with_header}, filters: [{{type: CORS}}]}}");
+    let closing = format!("{{{TO_WEB}}}, {{{with_header}, filters: [{{type: ExtensionRef}}]}}");
     let down = fails(&["kflare_host_down HTTPRoute RuleSkipped"], "visitors get 500");
     assert_verdict(&(gateway() + &site("site", "https", &closing)), Expected { host: SITE, ..down });
 }

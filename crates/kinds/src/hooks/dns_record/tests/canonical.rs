@@ -213,7 +213,8 @@ fn a_key_is_name_type_and_what_tells_a_set_apart() {
         (json!({ "type": "A", "content": "192.0.2.10" }), Some("192.0.2.10")),
         (json!({ "type": "AAAA", "content": "2001:DB8:0::10" }), Some("2001:db8::10")),
         (json!({ "type": "CNAME", "content": "lb.example.net" }), None),
-        (json!({ "type": "TXT", "content": "\"v=spf1\" \" -all\"" }), Some("v=spf1 -all")),
+        (json!({ "type": "TXT", "content": "\"v=spf1\" \" -all\"" }), None),
+        (json!({ "type": "TXT", "content": "\"one\" \" two\"" }), Some("one two")),
         (json!({ "type": "MX", "content": "Mail.example.com.", "priority": 10 }), Some("mail.example.com")),
         (
             json!({ "type": "CAA", "content": "128 issue \"ca.example; x=1\"" }),
