@@ -134,7 +134,7 @@ async fn may_list(client: &Client, of: Watched, namespaces: &BTreeSet<String>) -
 pub async fn may_serve_gateways(client: &Client, routing: &RoutingConfig) -> bool {
     match Api::<Lease>::namespaced(client.clone(), &routing.namespace).get(routing.lease).await {
         Ok(lease) => lease.annotations().contains_key(SERVES_GATEWAYS),
-        Err(error) => Obstacle::from(error) == Obstacle::Failed,
+        Err(error) => Obstacle::from(error) != Obstacle::NotInstalled,
     }
 }
 

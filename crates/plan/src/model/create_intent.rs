@@ -9,6 +9,8 @@ use std::fmt;
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
+use kinds::hooks::dns_record::POLICY;
+use kinds::hooks::dns_record::coexistence::policy;
 use kinds::{Resource, names};
 use serde_json::Value;
 
@@ -117,10 +119,16 @@ impl CreateIntent {
     }
 
     /// The key of the object that was being created. The Go kflare used a different key format but always derived the
-    /// key from the spec, so the desired key is returned for its annotations.
+    /// key from the spec, so the desired key is returned for its annotations. So it is for those of `d0983a5f`, which
+    /// have the content of a mail policy in place of its sort.
     #[must_use]
     pub fn names<'k>(&'k self, desired: &'k Desired) -> &'k str {
-        if self.until.is_some() { &self.key } else { &desired.key }
+        let has_content_of_policy = || {
+            let parts = self.parts(&["content", "name", "type"])?;
+            let sort = policy(&parts["type"], &parts["name"], &parts["content"])?;
+            Some(desired.key_parts.get(POLICY)? == sort)
+        };
+        if self.until.is_none() || has_content_of_policy() == Some(true) { &desired.key } else { &self.key }
     }
 
     /// Extracts the named parts of the key, to look up the object when the spec no longer provides them. Parts are

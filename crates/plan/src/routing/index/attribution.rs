@@ -85,9 +85,12 @@ pub(crate) fn unwatched(
     let watched: BTreeSet<_> =
         watched.map(|one| (one.host.as_deref(), one.service.as_str(), one.is_protected)).collect();
     // Without its protected rule, a public path to the same Service would get the requests.
+    // An HTTPRoute often has other paths to the Service of an Ingress.
+    let may_be_of_gateway = index.gateway_api() == GatewayApi::Hidden;
     let is_watched = |rule: &LiveRule<'_>| {
         watched.contains(&(rule.host, rule.service, true))
-            || watched.contains(&(rule.host, rule.service, false)) && (!rule.has_check() || is_declared(rule))
+            || watched.contains(&(rule.host, rule.service, false))
+                && (!rule.has_check() && !may_be_of_gateway || is_declared(rule))
     };
     let mut by_namespace: BTreeMap<&str, KnownRules> = BTreeMap::new();
     for rule in live

@@ -1,10 +1,14 @@
 //! Finds the tunnels that this cluster has taken for earlier values of `--cloudflare-tunnel-name`, and must move its hosts from.
 
+use std::collections::BTreeSet;
+
+use kinds::json::as_items;
 use kinds::names::routing::PARAMETERS_KIND;
 
-use super::step::Flow;
+use super::step::{Flow, end};
 use super::unit::UnitContext;
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, RegistryStage, takeover};
+use crate::NextCheck;
 use crate::model::is_id_of;
 use crate::registry::{Cluster, RegistryRequest, Relation};
 use crate::routing::dns::desired::TunnelName;
@@ -53,7 +57,7 @@ pub(super) fn recorded_for(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Fl
 /// from that cluster's backup.
 fn stays_with_another_cluster(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flow<bool> {
     if !cx.index.settings.has_registry {
-        return Ok(false);
+        return has_only_foreign_hosts(id, seen, cx);
     }
     let account = &seen.access(&TunnelSource::Default)?.account;
     let registry = seen.registry(account, RegistryStage::Read, RegistryRequest::fresh())?;
@@ -66,6 +70,21 @@ fn stays_with_another_cluster(id: &str, seen: &Answers, cx: &UnitContext<'_>) ->
         |other: &Cluster| matches!(registry.relation(other), Relation::Partner | Relation::OlderRelease);
     let mut users = registry.others().filter(|other| registry.has_tunnel(other, id));
     Ok(users.any(|other| !is_own || has_run_since(other)))
+}
+
+/// Whether a tunnel has hosts, of which this cluster's routes name none. Without a registry, only that shows that another
+/// cluster has begun to use it too.
+fn has_only_foreign_hosts(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flow<bool> {
+    // The hosts of routes that kflare cannot see stay where they are, and need this cluster's cloudflared.
+    if cx.index.keeps_unwatched() {
+        return Ok(false);
+    }
+    let Some(view) = cx.index.view() else { return end(NextCheck::Wait) };
+    let endpoint = Endpoint::Configuration(id.to_owned());
+    let stored = seen.get(&TunnelSource::Default, endpoint, "read the previous default tunnel's rules")?;
+    let hosts = takeover::hosts_of(stored.map_or(&[], |stored| as_items(&stored["config"]["ingress"])));
+    let named = BTreeSet::from_iter(view.exposed.iter().flat_map(|route| route.exposed.named_hosts()));
+    Ok(!hosts.is_empty() && hosts.iter().all(|host| !named.contains(host.as_str())))
 }
 
 /// A user may have edited the Lease, and other text could address another endpoint.

@@ -133,7 +133,7 @@ pub(super) fn owned(
 }
 
 /// The hosts that a tunnel serves. A rule that only keeps requests from a wildcard serves none.
-fn hosts_of(rules: &[Value]) -> BTreeSet<String> {
+pub(super) fn hosts_of(rules: &[Value]) -> BTreeSet<String> {
     let serving =
         rules.iter().map(LiveRule::read).filter(|rule| rule.service != NOT_FOUND && !is_guard(rule));
     serving.filter_map(|rule| rule.host).map(str::to_ascii_lowercase).collect()

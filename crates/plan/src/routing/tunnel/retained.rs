@@ -168,7 +168,9 @@ pub(crate) fn kept(
         } else {
             // The rule is kept either way. Prefer the route that the handover recorded: it is more accurate, and the
             // handover needs it when the hold ends.
-            let stay = rule.url().and_then(|url| staying.get(&url)).filter(|_| !is_named);
+            // It only guesses the route of a rule that kflare cannot see.
+            let is_certain = is_named || holder.standing == RouteState::Held(HoldReason::Unwatched);
+            let stay = if is_certain { None } else { rule.url().and_then(|url| staying.get(&url)) };
             kept.rules.push(candidate(
                 rule,
                 holder.named(),

@@ -76,6 +76,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         return Ok(step);
     }
     neighbours::ensure_nothing_depends(member)?;
+    neighbours::prefer_equal_policy(task, &mut standing);
     let taken = take_over(task, &standing);
     if is_in_the_way(task, &taken) {
         match replace::deletions(task)? {

@@ -3,6 +3,8 @@
 //!
 //! A second mail policy needs no check here, because it has the key of the first.
 
+use std::borrow::Cow;
+
 use kinds::hooks::dns_record::POLICY;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::text;
@@ -95,6 +97,35 @@ pub(super) fn ensure_may_join(task: &ApplyTask<'_>) -> Result<(), Hold> {
     };
     let hold = Hold::new(Reason::AlreadyExists, secret_content::hide_in_text(member, message));
     Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), may_clear: true, is_collision: true, ..hold })
+}
+
+/// Fails if an edit would make the member's record contradict another of its name.
+pub(super) fn ensure_edit_fits(task: &ApplyTask<'_>, live: &Value) -> Result<(), Hold> {
+    let ApplyTask { member, desired, .. } = *task;
+    let [kind, name] = ["type", "name"].map(|field| text(&desired.canonical, field));
+    let against = |record: &Value| {
+        others(member)
+            .find_map(|other| contradiction(kind, name, text(record, "content"), text(other, "content")))
+    };
+    match (against(live), against(&desired.canonical)) {
+        (None, Some(why)) => {
+            let hold = Hold::new(Reason::AlreadyExists, format!("{why}; delete the others of {name} first"));
+            Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), may_clear: true, ..hold })
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Of several policies that a name already has, keeps only the one with the member's text, if there is one.
+pub(super) fn prefer_equal_policy(task: &ApplyTask<'_>, candidates: &mut Cow<'_, [Value]>) {
+    let ApplyTask { member, context, desired, .. } = *task;
+    let is_equal = |record: &Value| {
+        (member.kind.hooks.conversion.canonical)(record, &context.parents)["content"]
+            == desired.canonical["content"]
+    };
+    if desired.key_parts.contains_key(POLICY) && candidates.iter().any(is_equal) {
+        candidates.to_mut().retain(is_equal);
+    }
 }
 
 /// The other records with the member's name and type.

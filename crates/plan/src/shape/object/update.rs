@@ -101,6 +101,7 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     if !policy::is_observed(member) {
         ensure_not_blocked(task, live, &diffs)?;
         neighbours::ensure_nothing_depends(member)?;
+        neighbours::ensure_edit_fits(task, live)?;
         lag::ensure_no_write_is_undone(task, &diffs)?;
         private_network::ensure_may_publish(member, &desired.canonical, live)?;
         awaited::ensure_in_place(member, &desired.canonical, live, &context.parents)?;
