@@ -35,7 +35,7 @@ excuses! {
     // An injected fault, latency or a wrong clock misled kflare.
     Race: "a write missed a change that came just before it, because of latency or a recent fault",
     WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
-    Tie: "two owners wrote to one free host at the same moment, and the DNSRecord got it",
+    Tie: "two owners wrote to one free host or adopted one record at the same moment, and one DNSRecord got it",
     LostSource: "a DNSRecord lost its source while its create or adoption was unconfirmed, and its record stayed",
     // A person removed what kflare relies on.
     HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",

@@ -10,7 +10,7 @@ use kinds::names::{ADOPTION_POLICY, ALLOWED_NAMESPACES, TAKE_FROM};
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::tenants;
+use super::{mail, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{
     History, UNDER_WAY, UNHEARD, Versions, before, cluster_named_in, named_ids,
@@ -178,7 +178,9 @@ impl Cluster<'_> {
             }
             Rank::Route | Rank::CustomDomain => self.had(requester, change, ADOPTION_POLICY),
         };
-        record["type"] != "TXT" && self.requesters(text(record, "/name")).iter().any(is_told)
+        // Nothing asks for a site verification.
+        (record["type"] != "TXT" || mail::policy(record).is_some())
+            && self.requesters(text(record, "/name")).iter().any(is_told)
     }
 }
 
@@ -212,7 +214,9 @@ pub(in crate::simulation) fn taken_records(world: &World) -> Vec<String> {
             };
             if !may_take(writer, change, host, &victim)
                 && !Excuse::Race.covers(is_inexact() && holder.victim(change, record, slack[1]).is_none())
-                && !Excuse::Tie.covers(was_tie(&clusters, holder, change, host))
+                && !Excuse::Tie.covers(
+                    was_tie(&clusters, holder, change, host) || was_adopted_at_once(writer, holder, change),
+                )
             {
                 broken.push(format!(
                     "cluster {name} took the record of {} in {} {what}",
@@ -250,6 +254,15 @@ fn was_tie(clusters: &[Cluster<'_>], holder: &Cluster<'_>, change: &Change, host
                 cluster_of(create) == other.world.name && !other.facts.claims(&create.id).is_empty()
             })
     })
+}
+
+/// Returns true if DNSRecords of two clusters adopted the changed record in the same instant. The one that loses keeps its label.
+fn was_adopted_at_once(writer: &Cluster<'_>, holder: &Cluster<'_>, change: &Change) -> bool {
+    let adopted =
+        |cluster: &Cluster<'_>| cluster.facts.claims(&change.id).iter().map(|claim| claim.first.at).min();
+    let times = adopted(writer).zip(adopted(holder));
+    writer.world.name != holder.world.name
+        && times.is_some_and(|(a, b)| a.duration_since(b).abs().as_secs() < SLACK[0])
 }
 
 /// Returns the record that kflare deleted or gave another content.
