@@ -51,6 +51,9 @@ pub const NAMES_SHOWN: usize = 5;
 /// The maximum size in bytes of a lost object's name in a message, so that five and the advice fit into an Event.
 pub const LOST_NAME_BYTES_MAX: usize = 140;
 
+/// The most of another mail policy that a message shows. An SPF record should fit into one UDP answer (RFC 7208, section 3.4).
+pub(crate) const POLICY_SHOWN_BYTES_MAX: usize = 512;
+
 /// The least pause, for each read, before a waiting deletion checks its losses again. With hundreds of Workers to read,
 /// this keeps the checks below a tenth of the rate limit.
 pub const GUARD_PAUSE_PER_READ: Duration = Duration::from_secs(3);

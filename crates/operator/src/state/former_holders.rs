@@ -7,6 +7,7 @@ use kinds::Key;
 use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
 use plan::dns::list_publishers;
 use plan::model::former_holders::{FormerHolders, HostRequest, Leaving};
+use plan::model::policy::{Deletion, is_retained};
 use plan::model::published::PublishedHost;
 use plan::routing::index::Index;
 use plan::routing::model::Resources as _;
@@ -26,7 +27,7 @@ impl State {
             false => is_record(member) && member.object.ready() != Some("True"),
         };
         if snapshot.members.values().any(needs_holders) {
-            snapshot.deletions.former_holders = self.former_holders(is_dry_run);
+            snapshot.deletions.former_holders = self.former_holders(is_dry_run, snapshot.deletion_default);
         }
         let (mut requests, now) = (None, snapshot.deletions.began);
         for member in snapshot.members.values_mut() {
@@ -39,7 +40,7 @@ impl State {
         }
     }
 
-    fn former_holders(&self, is_dry_run: bool) -> FormerHolders {
+    fn former_holders(&self, is_dry_run: bool, default: Deletion) -> FormerHolders {
         // Only the operator knows its offers, but each of these deletions ends with one.
         let records =
             if is_dry_run { self.cache.records_awaiting_successors() } else { self.cache.offered_records() };
@@ -51,10 +52,20 @@ impl State {
         };
         FormerHolders {
             leaving: Leaving { records, route_hosts },
+            retained: self.retained_records(default),
             routes: index.map(Index::tunnel_hosts).unwrap_or_default(),
             publishers: list_publishers(&self.cache).into_iter().map(with_hosts).collect(),
             left_behind: self.cache.left_behind.clone(),
         }
+    }
+
+    fn retained_records(&self, default: Deletion) -> BTreeSet<String> {
+        let retained = |id: MemberId| {
+            let (kind, record) = (kinds::kind(id.kind)?, self.cache.get(id.kind, &id.key));
+            let record = record.found().filter(|record| is_retained(kind, record, default))?;
+            kind.external_id(record).map(str::to_owned)
+        };
+        self.cache.all(RECORD_KIND).filter(|id| self.cache.is_going(id)).filter_map(retained).collect()
     }
 
     /// Returns the names that new DNSRecords, routes and published objects ask for, in that order.

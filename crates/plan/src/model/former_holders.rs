@@ -24,6 +24,8 @@ pub struct Leaving {
 pub struct FormerHolders {
     /// What deleted DNSRecords and routes have offered.
     pub leaving: Leaving,
+    /// The IDs of the records that stay although their DNSRecords are being deleted.
+    pub retained: BTreeSet<String>,
     /// The route that has each host.
     pub routes: BTreeMap<String, RouteKey>,
     /// The DNSPublishers, each with what its objects ask for, if that is known.

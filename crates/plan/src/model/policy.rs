@@ -154,7 +154,8 @@ pub fn retains_object(member: &Member, default: Deletion) -> Result<bool, Hold> 
 }
 
 /// Like [`retains_object`], but false if the policy is invalid.
-pub(crate) fn is_retained(kind: &Kind, resource: &Resource, default: Deletion) -> bool {
+#[must_use]
+pub fn is_retained(kind: &Kind, resource: &Resource, default: Deletion) -> bool {
     match resource.annotation(names::DELETION_POLICY) {
         _ if kind.traits().has_settings => true,
         Some(policy) => policy == "retain",

@@ -9,7 +9,7 @@ use super::create::acquire;
 use super::delete::delete;
 use super::fold::ensure_complete;
 use super::rename::check_rename;
-use super::{balancing, opening, parent_read, sub_resource};
+use super::{balancing, neighbours, opening, parent_read, sub_resource};
 use crate::limits;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, host_claims, hosts,
@@ -89,7 +89,7 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     if let Some(why) = (member.kind.hooks.checks.incompatible)(live) {
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
-    if let Some(step) = check_rename(task, live)? {
+    if let Some(step) = check_rename(task, live).map_err(|hold| neighbours::explain(task, hold))? {
         return Ok(step);
     }
     let update = if member.kind.content_routes().is_some() { upload::update } else { opening::update };

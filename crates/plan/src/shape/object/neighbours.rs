@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::dns::is_address;
 use crate::dns::neighbours::{Dependents, contradiction, is_web_only, only_one};
-use crate::limits::{LOST_NAME_BYTES_MAX, POLL_INTERVAL_MIN};
+use crate::limits::{POLICY_SHOWN_BYTES_MAX, POLL_INTERVAL_MIN};
 use crate::model::{
     Adoption, ApplyTask, Desired, Hold, Member, Snapshot, context, full_key, listed, policy, reading_context,
     secret_content, shortened,
@@ -60,11 +60,9 @@ pub(super) fn note_dependent(member: &mut Member, dependents: &Dependents) {
 /// Fails if the member would give a name to a tunnel or a Worker while another record needs its address.
 pub(super) fn ensure_nothing_depends(member: &Member) -> Result<(), Hold> {
     match &member.progress.dependent {
-        Some(why) if needs_list(member) && !policy::is_observed(member) => Err(Hold {
-            may_clear: true,
-            is_collision: true,
-            ..Hold::new(member.kind.identity.conflict, &**why)
-        }),
+        Some(why) if needs_list(member) && !policy::is_observed(member) => {
+            Err(Hold { may_clear: true, ..Hold::new(member.kind.identity.conflict, &**why) })
+        }
         _ => Ok(()),
     }
 }
@@ -89,14 +87,20 @@ pub(super) fn ensure_may_join(task: &ApplyTask<'_>) -> Result<(), Hold> {
     let message = match contradicting {
         Some(message) => message,
         None if addresses.is_empty() => return Ok(()),
-        None => format!(
-            "{name} already has the address {}, which no resource manages, so some visitors would still get it; {adopt}, \
-             or, to keep both, first adopt it with a DNSRecord of its own",
-            listed(&addresses)
-        ),
+        None => {
+            let replace = match addresses.len() {
+                1 => adopt,
+                _ => format!("delete all but one in Cloudflare, and {adopt}"),
+            };
+            format!(
+                "{name} already answers with {}, which no resource manages, so some visitors would still go there; \
+                 {replace}; to keep an address, first adopt it with a DNSRecord of its own",
+                listed(&addresses)
+            )
+        }
     };
     let hold = Hold::new(Reason::AlreadyExists, secret_content::hide_in_text(member, message));
-    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), may_clear: true, is_collision: true, ..hold })
+    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), may_clear: true, ..hold })
 }
 
 /// Fails if an edit would make the member's record contradict another of its name.
@@ -139,7 +143,8 @@ fn unmanaged_addresses(snapshot: &Snapshot, member: &Member) -> Vec<String> {
     let is_unmanaged = |record: &&Value| {
         let id = text(record, "id");
         matches!(text(record, "type"), "A" | "AAAA")
-            && snapshot.other_holder(&member.id(), id).is_none()
+            && (snapshot.other_holder(&member.id(), id).is_none()
+                || snapshot.deletions.former_holders.retained.contains(id))
             && !member.progress.rivals.contains_key(id)
             && !registration::is_registered(member, id)
     };
@@ -155,8 +160,7 @@ pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
     let [kind, name, content] = ["type", "name", "content"].map(|field| text(own, field));
     let contradicting = others(member).find_map(|other| {
         let why = contradiction(kind, name, content, text(other, "content"))?;
-        let other =
-            shortened(&secret_content::hide_in_text(member, member.kind.title(other)), LOST_NAME_BYTES_MAX);
+        let other = shown(member, other);
         Some(format!("{why}, and there is also {other}; merge the two, and delete one"))
     });
     let addresses = unmanaged_addresses(snapshot, member);
@@ -170,7 +174,7 @@ pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
     })
 }
 
-/// Adds to the refusal of a new record what its advice would cost.
+/// Adds to the refusal of a record what its advice would cost.
 pub(super) fn explain(task: &ApplyTask<'_>, hold: Hold) -> Hold {
     let ApplyTask { snapshot, member, context, desired, .. } = *task;
     let is_conflict = [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason);
@@ -178,12 +182,19 @@ pub(super) fn explain(task: &ApplyTask<'_>, hold: Hold) -> Hold {
         return hold;
     }
     let has_key = |record: &Value| full_key(member, record, &context.parents) == desired.key;
-    let exists = member.found.seen().into_iter().flatten().any(has_key);
+    let existing = others(member).find(|record| has_key(record));
+    let exists = existing.is_some();
     let [kind, name] = ["type", "name"].map(|field| text(&desired.canonical, field));
     let server = if is_address(kind) { snapshot.deletions.former_holders.server(name) } else { None };
     let message = match (desired.key_parts.get(POLICY), server) {
-        (Some(sort), _) => format!("{}, so merge the two into one spec: {}", only_one(sort), hold.message),
-        (None, Some(server)) if hold.reason == Reason::AlreadyExists => {
+        (Some(sort), _) => {
+            format!(
+                "{}; {}",
+                only_one(sort),
+                policy_advice(task, existing).unwrap_or_else(|| format!("merge the two: {}", hold.message))
+            )
+        }
+        (None, Some(server)) if hold.reason == Reason::AlreadyExists && member.live.seen().is_none() => {
             let advice = match policy::adoption(&member.object) {
                 Ok(Adoption::Never) if exists => {
                     format!("annotate it with {}: adopt", names::ADOPTION_POLICY)
@@ -199,4 +210,27 @@ pub(super) fn explain(task: &ApplyTask<'_>, hold: Hold) -> Hold {
         _ => hold.message,
     };
     Hold { message, ..hold }
+}
+
+/// Shows the policy that a name already has, and says how to get one record out of the two.
+fn policy_advice(task: &ApplyTask<'_>, existing: Option<&Value>) -> Option<String> {
+    let ApplyTask { snapshot, id, member, .. } = *task;
+    let existing = existing?;
+    let advice = match snapshot.other_holder(id, text(existing, "id")) {
+        Some(holder) => {
+            return Some(format!("{holder} already has one; merge the two there, and delete this resource"));
+        }
+        None if member.live.seen().is_some() => {
+            "merge the two into this spec, and delete the other record".to_owned()
+        }
+        None => format!(
+            "merge the two into this spec if you need both, and annotate this resource with {}: adopt to replace it",
+            names::ADOPTION_POLICY
+        ),
+    };
+    Some(format!("there is already {}; {advice}", shown(member, existing)))
+}
+
+fn shown(member: &Member, record: &Value) -> String {
+    shortened(&secret_content::hide_in_text(member, member.kind.title(record)), POLICY_SHOWN_BYTES_MAX)
 }

@@ -73,10 +73,17 @@ impl Match {
 }
 
 impl RuleSpec {
-    /// Returns the position of the backend that gets all requests: the first of those with the highest weight.
+    /// Returns the position of the backend that gets all requests: the first of those with the highest weight. The weights
+    /// of entries for one backend add up.
     fn heaviest(&self) -> Option<usize> {
         let weighted = self.backend_refs.iter().enumerate().filter(|(_, backend)| weight(backend) > 0);
-        weighted.min_by_key(|(_, backend)| Reverse(weight(backend))).map(|(number, _)| number)
+        let total = |backend: &Value| {
+            let is_same = |other: &&Value| {
+                ["kind", "namespace", "name", "port"].iter().all(|field| other[field] == backend[field])
+            };
+            self.backend_refs.iter().filter(is_same).map(weight).fold(0, i64::saturating_add)
+        };
+        weighted.min_by_key(|(_, backend)| Reverse(total(backend))).map(|(number, _)| number)
     }
 
     /// Returns each filter that the requests pass, after its field.

@@ -5,7 +5,7 @@
 //!
 //! - another namespace or another owner has the host, or a custom domain does;
 //! - the host has a record that kflare does not manage, and the resource does not ask to adopt;
-//! - it has a tunnel, and another record, such as an MX record, needs the host's address;
+//! - it gets its first tunnel, and another record, such as an MX record, needs the host's address;
 //! - it is a wildcard, and the record of a route below it would win.
 //!
 //! A load balancer or a pool waits with `HostNotServed` (`origins`) if:
@@ -82,7 +82,9 @@ pub(crate) fn pending(snapshot: &Snapshot, member: &Member) -> Vec<(Request, Opt
     if let Some(host) = taken_host(&reads, &wanted, &live) {
         overriding::read(&mut reads, &host);
     }
-    origins::read(&mut reads, &wanted, &live);
+    if origins::read(&mut reads, &wanted, &live).has_first_tunnel() {
+        overriding::objection_to_tunnel(&mut reads, &wanted);
+    }
     origins::read(&mut reads, &live, &Value::Null);
     reads.pending
 }
@@ -116,11 +118,10 @@ fn check_host(task: &ApplyTask<'_>, is_served: bool) -> Result<Option<Step>, Hol
         return Ok(Some(Step::Registry(registry::RegistryRequest::fresh())));
     }
     let facts = overriding::read(&mut reads, &host);
-    let has_tunnel = origins::read(&mut reads, &wanted, &live).has_tunnel();
     if let Some(step) = reads.wait()? {
         return Ok(Some(step));
     }
-    overriding::ensure_may_override(task, &host, &facts, is_served, has_tunnel)?;
+    overriding::ensure_may_override(task, &host, &facts, is_served)?;
     Ok(None)
 }
 
@@ -129,8 +130,12 @@ fn check_origins(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
     let mut reads = Reads::new(snapshot, member, context);
     let (wanted, live) = states(&reads, desired);
     let facts = origins::read(&mut reads, &wanted, &live);
+    let objection = facts.has_first_tunnel().then(|| overriding::objection_to_tunnel(&mut reads, &wanted));
     if let Some(step) = reads.wait()? {
         return Ok(Some(step));
+    }
+    if let Some(why) = objection.flatten() {
+        return Err(Hold { may_clear: true, ..Hold::new(Reason::HostnameConflict, why) });
     }
     // The logins are read only for a write that could bypass one, so other edits need no further permission.
     match origins::problem(member, &facts).or(reads.skipped) {

@@ -67,9 +67,9 @@ pub(super) struct OriginFacts {
 }
 
 impl OriginFacts {
-    /// Whether a tunnel gets requests after the write.
-    pub(super) fn has_tunnel(&self) -> bool {
-        !self.tunnels.wanted.is_empty()
+    /// Whether the write sends requests to a tunnel, where none got any.
+    pub(super) fn has_first_tunnel(&self) -> bool {
+        !self.tunnels.wanted.is_empty() && self.tunnels.serving.is_empty()
     }
 }
 

@@ -1,5 +1,7 @@
 //! Decides whether an object may answer for a hostname in place of its DNS records. Cloudflare reports no conflict for that.
 
+use std::collections::BTreeMap;
+
 use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::json::text;
 use kinds::names::routing::RECORD_KIND;
@@ -7,8 +9,10 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use crate::dns::namespaces::Extent;
+use crate::dns::neighbours::Dependents;
 use crate::dns::zone::Zone;
 use crate::dns::{self, Action, Holder, Holders, LiveRecord, Publishers, Writer, ZoneRecords, parse_record};
+use crate::model::resources::zone_kind;
 use crate::model::{Adoption, ApplyTask, Hold, Member, holder, host_claims, policy};
 use crate::ownership::registration;
 use crate::registry::Situation;
@@ -34,7 +38,6 @@ pub(super) fn ensure_may_override(
     host: &str,
     facts: &HostFacts,
     is_served: bool,
-    has_tunnel: bool,
 ) -> Result<(), Hold> {
     let ApplyTask { snapshot, member, context, .. } = *task;
     let live =
@@ -47,7 +50,6 @@ pub(super) fn ensure_may_override(
     let request = dns::PermitRequest {
         namespace: host_claims::confined_namespace(member, host),
         take_from: registration::take_from(member),
-        is_web_only: has_tunnel && !is_served,
         ..dns::PermitRequest::new(Writer::LoadBalancer, Action::Serve, host, "CNAME")
     };
     let registry = member.registry.as_deref();
@@ -94,6 +96,16 @@ pub(super) fn ensure_may_override(
         }
         _ => Ok(()),
     }
+}
+
+/// Says why the host of a load balancer cannot go to a tunnel, once the zone's records have been read.
+pub(super) fn objection_to_tunnel(reads: &mut Reads<'_>, balancer: &Value) -> Option<String> {
+    let kind = reads.member.kind;
+    let zone = reads.context.parents.get(kind.parent().filter(|parent| parent.kind == zone_kind())?.field)?;
+    let (host, name) = ((kind.hooks.tenancy.host)(balancer, zone)?, canonical(text(&zone.spec, "name")));
+    let records = reads.list(RECORD_KIND, Some(reads.context.parent));
+    let live = Vec::from_iter(records.iter().filter_map(|item| parse_record(item, &BTreeMap::new())));
+    Some(format!("{host} is not free: {}", Dependents::of(&name, &live).objection(&host)?))
 }
 
 /// Says which DNSRecord of another namespace the member would override. That is refused even while hosts are shared.
