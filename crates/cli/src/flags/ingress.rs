@@ -99,10 +99,10 @@ pub struct IngressArguments {
 
     /// Which namespaces may use a host
     ///
-    /// With "shared", any namespace may add paths to any host. With "namespace", a host belongs to the namespace of its
-    /// load balancer, DNSRecord, custom domain or oldest route, which can admit others with the annotation
-    /// kflare.dev/allowed-namespaces.
-    #[arg(long, hide_short_help = true, env = "HOST_OWNERSHIP", value_name = "MODE", default_value = "shared", value_parser = ["shared", "namespace"])]
+    /// With "routes", an Ingress gets no new path on a host that a route of another namespace holds. With "namespace", a host
+    /// belongs to the namespace of its load balancer, DNSRecord, custom domain or oldest route. In both, the holder can admit
+    /// others with the annotation kflare.dev/allowed-namespaces. With "shared", any namespace may add paths to any host.
+    #[arg(long, hide_short_help = true, env = "HOST_OWNERSHIP", value_name = "MODE", default_value = "routes", value_parser = ["shared", "routes", "namespace"])]
     pub host_ownership: String,
 
     /// Treat all other namespaces as tenants, comma-separated
@@ -200,8 +200,10 @@ impl IngressArguments {
             domains: DomainFilter(self.domain_filter.iter().flatten().cloned().collect()),
             host_ownership: if self.has_host_owners() {
                 HostOwnership::Namespace
-            } else {
+            } else if self.host_ownership == "shared" {
                 HostOwnership::Shared
+            } else {
+                HostOwnership::Routes
             },
             trusted: self.trusted(namespace),
             connector,

@@ -66,7 +66,7 @@ impl Running {
             ingress: ingress.then(crate::world::DefaultTunnelFlags::default),
             connector: false,
             owned: false,
-            own_hosts: false,
+            hosts: Default::default(),
             domains: String::new(),
             operator: place.flags.clone(),
             resources: true,

@@ -68,7 +68,7 @@ impl RealEnvironment {
             gateway: options.gateway != GatewayApi::Off,
             connector: options.connector,
             owned: options.owned,
-            own_hosts: options.own_hosts,
+            hosts: options.hosts,
             domains: options.domains.clone(),
             operator: options.operator.clone(),
             resources: options.resources,

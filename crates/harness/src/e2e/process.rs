@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
+use plan::routing::model::HostOwnership;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout};
@@ -40,7 +41,7 @@ pub(crate) struct ProcessOptions {
     pub(crate) gateway: bool,
     pub(crate) connector: bool,
     pub(crate) owned: bool,
-    pub(crate) own_hosts: bool,
+    pub(crate) hosts: HostOwnership,
     pub(crate) domains: String,
     pub(crate) operator: Flags,
     pub(crate) resources: bool,
@@ -135,7 +136,12 @@ impl Process {
             let gateway = if orders.gateway { ",gateway" } else { "" };
             command.arg(format!("--controllers=ingress,connector{gateway}"));
         }
-        command.args(["--host-ownership", if orders.own_hosts { "namespace" } else { "shared" }]);
+        match orders.hosts {
+            HostOwnership::Shared => _ = command.arg("--host-ownership=shared"),
+            // The default, which earlier releases do not accept by name.
+            HostOwnership::Routes => {}
+            HostOwnership::Namespace => _ = command.arg("--host-ownership=namespace"),
+        }
         command.args(["--domain-filter", &orders.domains]);
         command.args(orders.operator.arguments(orders.factor));
         if orders.owned {

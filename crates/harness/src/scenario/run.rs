@@ -145,7 +145,7 @@ pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failur
         connector: setup.connector,
         owned: setup.owned,
         pending: setup.pending,
-        own_hosts: setup.own_hosts,
+        hosts: setup.hosts,
         domains: setup.domains.clone(),
         operator: setup.operator.clone(),
         resources: setup.resources,

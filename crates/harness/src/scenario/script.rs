@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use plan::routing::model::HostOwnership;
 use sandbox::fault::Fault;
 use serde_json::Value;
 
@@ -75,8 +76,8 @@ pub struct Setup {
     pub owned: bool,
     /// kflare expects cloudflared's Pods to start, which they never do in the sandbox.
     pub pending: bool,
-    /// With `--host-ownership=namespace`.
-    pub own_hosts: bool,
+    /// The value of `--host-ownership`.
+    pub hosts: HostOwnership,
     /// The value of `--domain-filter`.
     pub domains: String,
     /// The operator's other flags.
@@ -104,7 +105,7 @@ impl Default for Setup {
             connector: false,
             owned: false,
             pending: false,
-            own_hosts: false,
+            hosts: HostOwnership::default(),
             domains: String::new(),
             operator: Flags::default(),
             resources: true,

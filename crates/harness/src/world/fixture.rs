@@ -5,6 +5,7 @@ use std::time::Duration;
 
 pub use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use operator::Portions;
+use plan::routing::model::HostOwnership;
 use sandbox::cloudflare::{Cloudflare, Switches, Token};
 use sandbox::kubernetes::{ApiServer, SharedCrds, Status};
 use serde_json::{Value, json};
@@ -72,8 +73,8 @@ pub struct Options {
     pub pending: bool,
     /// A lookup of the cluster's public address answers with one that is reserved for documentation.
     pub has_public_address: bool,
-    /// With `--host-ownership=namespace`.
-    pub own_hosts: bool,
+    /// The value of `--host-ownership`.
+    pub hosts: HostOwnership,
     /// The value of `--domain-filter`.
     pub domains: String,
     /// The operator's other flags.
@@ -111,6 +112,13 @@ impl Options {
     }
 }
 
+impl Options {
+    /// Whether each host belongs to one namespace.
+    pub(crate) fn has_host_owners(&self) -> bool {
+        self.hosts == HostOwnership::Namespace
+    }
+}
+
 impl Default for Options {
     fn default() -> Self {
         Self {
@@ -128,7 +136,7 @@ impl Default for Options {
             owned: false,
             pending: false,
             has_public_address: false,
-            own_hosts: false,
+            hosts: HostOwnership::default(),
             domains: String::new(),
             operator: super::Flags::default(),
             resources: true,

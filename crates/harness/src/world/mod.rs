@@ -17,6 +17,7 @@ use std::cell::Cell;
 
 use jiff::{SignedDuration, Timestamp};
 use operator::{Config, Leadership, Operator, Transport};
+use plan::routing::model::HostOwnership;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::{ApiServer, Status};
@@ -173,7 +174,7 @@ impl World {
 
     /// Turns host ownership on for the operators that are started from now on.
     pub fn own_hosts(&mut self) {
-        self.options.own_hosts = true;
+        self.options.hosts = HostOwnership::Namespace;
     }
 
     /// Turns the host check of this cluster's operators on or off, without a restart.

@@ -66,7 +66,7 @@ pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
     config.drift_check_interval = options.drift_interval.map(|interval| interval.mul_f64(options.factor));
     config.portions = options.portions;
     options.operator.apply(&mut config, options.factor);
-    Arc::make_mut(&mut config.settings).has_tenants = options.own_hosts;
+    Arc::make_mut(&mut config.settings).has_tenants = options.hosts == HostOwnership::Namespace;
     if options.retain {
         config.default_deletion = Deletion::Retain;
     }
@@ -114,7 +114,7 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
         domains: DomainFilter(
             options.domains.split(',').filter_map(|entry| Domain::parse(entry).ok()?).collect(),
         ),
-        host_ownership: if options.own_hosts { HostOwnership::Namespace } else { HostOwnership::Shared },
+        host_ownership: options.hosts,
         trusted: options.operator.settings.trusted.clone(),
         connector: options.connector.then(|| ConnectorConfig {
             image: Some("cloudflared".to_owned()),

@@ -16,6 +16,7 @@ mod registry;
 mod report;
 mod roles;
 mod setup;
+mod shared_hosts;
 mod tenants;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -211,6 +212,7 @@ impl Check {
         }
         self.connectors(report).await;
         tenants::check(report, snapshot);
+        shared_hosts::check(report, snapshot);
         causes::of_resources(report, snapshot, &resources);
         if !(ingresses.is_empty() && served.published.is_empty())
             && self.was_read(report, "Events", &[EVENT])

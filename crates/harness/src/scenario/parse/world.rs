@@ -2,6 +2,7 @@
 
 use plan::model::settings::Settings;
 use plan::model::trusted::TrustedNamespaces;
+use plan::routing::model::HostOwnership;
 
 use super::super::error::Problem;
 use super::super::script::Setup;
@@ -40,7 +41,10 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
                 let state = one_of("value", state, ["off", "on", "owned", "pending"])?;
                 (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
             }
-            Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
+            Some(("hosts", mode)) => {
+                let modes = [HostOwnership::Shared, HostOwnership::Routes, HostOwnership::Namespace];
+                setup.hosts = modes[one_of("value", mode, ["shared", "routes", "namespace"])?];
+            }
             Some(("domains", list)) => list.clone_into(&mut setup.domains),
             Some(("owner", id)) => first.owner = Some(id.to_owned()),
             Some(("registry", zone)) => first.zone = Some(zone.to_owned()),
@@ -67,7 +71,9 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     if setup.gateway != GatewayApi::Off {
         setup.ingress.get_or_insert_default();
     }
-    setup.own_hosts |= setup.operator.settings.trusted.is_set();
+    if setup.operator.settings.trusted.is_set() {
+        setup.hosts = HostOwnership::Namespace;
+    }
     first.configure(&mut setup.operator);
     Ok(setup)
 }

@@ -175,7 +175,7 @@ impl<'f> Window<'f> {
     /// Whether a public route, with a rule for `hostname`, may take a request that a protected one also matches.
     fn yields(&self, protected: &Route<'_>, public: &Route<'_>, hostname: &str) -> bool {
         let is_tenant = public.chain[0][1] != protected.chain[0][1];
-        if self.world.options().own_hosts && is_tenant {
+        if self.world.options().has_host_owners() && is_tenant {
             return true;
         }
         let precision = |host: &str| host.trim_start_matches('*').len();

@@ -137,7 +137,7 @@ fn holder<'h>(history: &'h History, change: &Change, claim: &Use, seconds: i64) 
 /// The writes that gave a namespace what is not its own.
 pub(in crate::simulation) fn foreign_uses(world: &World) -> Vec<String> {
     let mut broken = Vec::new();
-    for cluster in world.clusters().filter(|cluster| cluster.options().own_hosts) {
+    for cluster in world.clusters().filter(|cluster| cluster.options().has_host_owners()) {
         let (history, trusted) = (History::of(cluster), &cluster.options().operator.settings.trusted);
         let is_own =
             |change: &&Change| change.who != OUT_OF_BAND && cluster_named_in(&change.who) == cluster.name;

@@ -144,7 +144,7 @@ impl Cluster<'_> {
 
     /// Returns true if one of this cluster's objects may take a host from another of them.
     fn may_take_from_own(&self, change: &Change, host: &str, victim: &Requester<'_>) -> bool {
-        let is_shared = !self.world.options().own_hosts;
+        let is_shared = !self.world.options().has_host_owners();
         // The objects of a DNSPublisher can be guests of the one that shares the host.
         let is_offered =
             self.requesters(host).iter().filter(|other| other.rank == victim.rank).any(|other| {

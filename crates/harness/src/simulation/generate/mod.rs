@@ -185,6 +185,8 @@ impl Generator {
     fn world(&mut self) -> String {
         // A zone that only initializes would change its status once more while nothing is to be written.
         let mut words = vec!["world", "cf.initializing=off"];
+        // Routes of any namespace draw from the same few hosts.
+        words.push("hosts=shared");
         let mut add = |percent, word| {
             if self.random.chance(percent) {
                 words.push(word);

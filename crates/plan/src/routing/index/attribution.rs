@@ -23,6 +23,7 @@ impl Index {
         let mut rules = KnownRules::new();
         for ((kind, key), route) in routes {
             let Some(from) = RouteSource::of(kind) else { continue };
+            self.note_restriction_of_edit(from.route, &route);
             if self
                 .view_of_one(from, &key)
                 .is_none_or(|view| view.exposed.iter().any(|one| one.exposed.is_held()))

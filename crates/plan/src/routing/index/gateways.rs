@@ -199,8 +199,12 @@ impl Index {
             }
         });
         let selected: Option<BTreeSet<TunnelSource>> = selected.collect();
-        let is_local =
-            self.settings.config.host_ownership == HostOwnership::Shared && declared(route).is_none();
+        let may_hold_host = match self.settings.config.host_ownership {
+            HostOwnership::Shared => false,
+            HostOwnership::Routes => !self.memory.holders.routes.stored.is_empty(),
+            HostOwnership::Namespace => true,
+        };
+        let is_local = !may_hold_host && declared(route).is_none();
         let (selected, key) = (selected.filter(|_| is_local), from.key(route.key()));
         for (source, served) in &self.memory.served {
             if selected.as_ref().is_none_or(|all| all.contains(source))

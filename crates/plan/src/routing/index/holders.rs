@@ -185,7 +185,7 @@ impl Index {
     }
 
     /// Judges a route whose host is in none of the rules that have been read. A command that reads none goes by its status.
-    fn is_live_without_rules(&self, route: &Routed) -> Option<bool> {
+    pub(super) fn is_live_without_rules(&self, route: &Routed) -> Option<bool> {
         let mut tunnels = self
             .memory
             .served
@@ -320,7 +320,7 @@ impl Index {
     /// The routes as holders of the hosts that they may use. `None` until they have been listed.
     #[must_use]
     pub fn routes_as_holders(&self) -> Option<Arc<HolderTable>> {
-        if self.settings.config.host_ownership == HostOwnership::Shared {
+        if self.settings.config.host_ownership != HostOwnership::Namespace {
             return Some(Arc::default());
         }
         Some(Arc::new(self.holders_among(&self.view()?)))

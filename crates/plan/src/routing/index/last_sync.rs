@@ -20,6 +20,7 @@ use crate::routing::model::{Moment, Notice, forwards};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, RoutedRules};
 use crate::routing::tunnel::host_ownership::Served;
 use crate::routing::tunnel::live::Url;
+use crate::routing::tunnel::live_paths::LivePath;
 use crate::routing::tunnel::opened::Protected;
 use crate::routing::tunnel::rules::{Rule, live_rules};
 use crate::{MemberId, RouteKey};
@@ -77,8 +78,10 @@ pub(crate) struct LastRulesSync {
     pub(crate) kept_hosts: BTreeSet<String>,
     /// The live routes, except those about to be removed. `None` until the rules have been read.
     pub(crate) routed: Option<RoutedRules>,
-    /// The hosts that the tunnel serves, with `--host-ownership=namespace`. `None` until the rules have been read.
+    /// The hosts that the tunnel serves, unless `--host-ownership` is `shared`. `None` until the rules have been read.
     pub(crate) served_hosts: Option<Served>,
+    /// With `--host-ownership=routes`, the paths that it served when its rules were first read, until they are in sync.
+    pub(crate) first_paths: BTreeSet<LivePath>,
     /// The files in `kflare.dev/ca-pool` that may not be used.
     pub(crate) ca_files: CaFiles,
     /// The rules about to be removed, kept so that their routes are still known if the write fails.

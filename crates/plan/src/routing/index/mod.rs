@@ -20,6 +20,7 @@ pub(crate) mod last_sync;
 mod marks;
 pub(crate) mod mass_removal;
 mod memory;
+pub mod new_paths;
 pub mod observation;
 pub mod preview;
 pub mod previous;
@@ -27,6 +28,7 @@ mod publishers;
 mod recheck;
 mod requested;
 mod resolve;
+mod restricted;
 mod settings;
 mod shared_hosts;
 mod still_served;
@@ -127,7 +129,7 @@ impl Index {
                 .iter()
                 .all(|kind| !cache.watches(kind) || cache.is_ready_for(kind))
             && knows_tunnels
-            && (self.settings.config.host_ownership == HostOwnership::Shared || cache.has_listed_holders())
+            && (self.settings.config.host_ownership != HostOwnership::Namespace || cache.has_listed_holders())
             && (self.watched.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }
 
@@ -227,6 +229,7 @@ impl Index {
         if let Some(from) = from {
             (from.correct)(&mut object.metadata, self.settings.deletion_guards);
             self.ignore_adoption(&mut object.metadata);
+            self.note_added_restriction(from, &mut object);
         }
         let key = object.key();
         if object.is_deleting() && self.keep_last_copy(of, &key, Some(&object.metadata.uid), wakes) {

@@ -29,9 +29,13 @@ impl Index {
     /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
     pub fn view(&self) -> Option<RoutingView> {
         let mut view = self.view_without_host_ownership()?;
-        if self.settings.config.host_ownership == HostOwnership::Namespace {
-            self.apply_host_ownership(&mut view);
-            self.mark_foreign_rules(&mut view);
+        match self.settings.config.host_ownership {
+            HostOwnership::Shared => {}
+            HostOwnership::Routes => self.refuse_new_paths(&mut view),
+            HostOwnership::Namespace => {
+                self.apply_host_ownership(&mut view);
+                self.mark_foreign_rules(&mut view);
+            }
         }
         Some(view)
     }

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use kinds::{Key, Resource};
 
 use super::Index;
+use super::new_paths::Unshared;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::covers;
@@ -69,6 +70,8 @@ pub struct RoutingView {
     pub(super) grants: BTreeMap<RouteKey, AllowedNamespaces>,
     /// The hosts that routes of several namespaces name, or have named.
     pub(crate) shared_hosts: SharedHosts,
+    /// The Ingresses that have paths on another namespace's host without a share.
+    pub(crate) unshared: Vec<Unshared>,
     /// The hosts that another namespace holds against their routes, each with the cause. They get no new record.
     pub(crate) foreign_hosts: BTreeMap<String, String>,
     /// The hosts whose holder, which is no route, permits a route.

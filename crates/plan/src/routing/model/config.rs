@@ -67,8 +67,10 @@ pub enum DefaultTunnelAccess {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum HostOwnership {
     /// Every namespace may add paths to every host.
-    #[default]
     Shared,
+    /// An Ingress gets no new path on a host that a route of another namespace holds.
+    #[default]
+    Routes,
     /// A host belongs to one namespace, as `dns::namespaces` decides.
     Namespace,
 }

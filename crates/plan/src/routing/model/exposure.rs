@@ -211,6 +211,8 @@ pub struct Exposed {
     pub(crate) mark_rules: Option<Box<MarkRules>>,
     /// The hosts, or all for `None`, whose paths return 503 unless the tunnel already serves them, each with its Warning.
     pub(crate) withheld: Vec<(Option<String>, Option<Notice>)>,
+    /// Whether it has got another controller's restriction since kflare started, which also closes the paths that are served.
+    pub(crate) has_added_restriction: bool,
     /// The URLs of the origins that may not speak the protocol that cloudflared uses, each with the advice.
     pub(crate) doubts: BTreeMap<String, String>,
     pub(crate) restrictions: Option<Box<Restrictions>>,
@@ -259,6 +261,7 @@ impl Exposed {
             without_dns: BTreeMap::new(),
             mark_rules: None,
             withheld: Vec::new(),
+            has_added_restriction: false,
             doubts: BTreeMap::new(),
             restrictions: None,
             reach: Reach::Namespace,

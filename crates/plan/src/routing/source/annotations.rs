@@ -284,6 +284,7 @@ pub(super) fn is_relevant(key: &str) -> bool {
     key.starts_with(protection::WARNING)
         || key.starts_with(protection::IGNORED)
         || key == access::MISTAKE
+        || key == super::restriction::ADDED
         || unknown_annotation::has_known_prefix(key, known_with_strrl_prefix())
 }
 

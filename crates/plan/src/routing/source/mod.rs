@@ -4,10 +4,12 @@ pub(super) mod access;
 pub(super) mod annotations;
 mod applications;
 mod declared_paths;
+mod foreign;
 pub mod gateway;
 pub mod ingress;
 pub(super) mod interface;
 mod misspelled;
+pub(super) mod restriction;
 mod topology;
 
 use std::collections::BTreeSet;

@@ -16,6 +16,7 @@ use super::dot_segments;
 use super::live::{LiveRule, namespace_of};
 use crate::RouteKey;
 use crate::dns::AllowedNamespaces;
+use crate::dns::host::is_wildcard;
 use crate::model::trusted::TrustedNamespaces;
 use crate::routing::model::{
     Exposed, Exposure, FAILED, NOT_FOUND, Notice, Reach, RouteIdentity, RouteState, covering,
@@ -205,6 +206,25 @@ pub(crate) fn restrict(
         }
     }
     shared
+}
+
+/// Finds the route that holds each host that is no wildcard and that several namespaces name, for `--host-ownership=routes`.
+pub(crate) fn exact_holders(
+    all: &[&mut Arc<Exposed>],
+    grants: &BTreeMap<RouteKey, AllowedNamespaces>,
+    tunnels: &[&Served],
+    stored: &StoredHolders,
+) -> (SharedHosts, BTreeMap<String, RouteKey>) {
+    let mut claims = claims(all, tunnels);
+    claims.retain(|claim| !is_wildcard(&claim.host));
+    let shared = mark_guests(&mut claims, grants, &TrustedNamespaces::default(), stored);
+    claims.retain(|claim| shared.contains_key(&claim.host));
+    claims.sort();
+    let mut holders = BTreeMap::new();
+    for claim in claims {
+        holders.entry(claim.host).or_insert(claim.key);
+    }
+    (shared, holders)
 }
 
 /// The entries of one host.

@@ -10,6 +10,7 @@ pub(crate) mod fallback;
 pub mod handover;
 pub mod host_ownership;
 pub mod live;
+pub(crate) mod live_paths;
 pub mod migration;
 pub mod opened;
 pub(crate) mod order;

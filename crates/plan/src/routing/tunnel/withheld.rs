@@ -1,5 +1,6 @@
 //! Closes the paths that would become public although their route relies on a restriction that is not in effect. A path
-//! that the tunnel already serves to anyone stays, so that an upgrade or a rebuild closes nothing.
+//! that the tunnel already serves to anyone stays, so that an upgrade or a rebuild closes nothing, unless its route
+//! has got the restriction since.
 
 use std::sync::Arc;
 
@@ -24,10 +25,12 @@ pub(super) fn closed(
 ) -> Vec<Arc<Exposed>> {
     let mut all = all.to_vec();
     for one in all.iter_mut().filter(|one| !one.withheld.is_empty() && one.standing == RouteState::Served) {
-        let Exposed { route, withheld, exposures, catch_all, .. } = Arc::make_mut(one);
-        let open =
-            || live.iter().map(LiveRule::read).filter(|rule| forwards(rule.service) && !rule.has_check());
+        let Exposed { route, withheld, has_added_restriction, exposures, catch_all, .. } = Arc::make_mut(one);
         for (host, notice) in &*withheld {
+            let staying = if host.is_none() && *has_added_restriction { &[] } else { live };
+            let open = || {
+                staying.iter().map(LiveRule::read).filter(|rule| forwards(rule.service) && !rule.has_check())
+            };
             let mut has_closed = false;
             for path in exposures.iter_mut().filter(|path| host.is_none() || *host == path.host) {
                 // A restriction of the route is one of its Service, which another public one does not lift.

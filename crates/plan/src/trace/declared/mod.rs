@@ -4,6 +4,7 @@ mod checked;
 mod directory;
 mod owners;
 mod published;
+mod refusals;
 mod resources;
 mod routes;
 mod rules;

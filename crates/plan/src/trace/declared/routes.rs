@@ -8,10 +8,11 @@ use kinds::{Reason, Resource, names};
 
 use super::directory::Resources;
 use super::rules::{self, Withheld, add_notices};
-use super::unserved;
+use super::{refusals, unserved};
 use crate::dns::tunnel_target;
 use crate::model::finding::{Impact, Scope, Step};
 use crate::model::{Event, MemberId, RouteKey};
+use crate::routing::index::new_paths::Unshared;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{
@@ -99,6 +100,13 @@ impl Routes {
         self.config.host_ownership == HostOwnership::Namespace
     }
 
+    /// Returns the Ingresses that keep paths on another namespace's host only because they are live.
+    #[must_use]
+    pub fn unshared(mut self) -> Vec<Unshared> {
+        refusals::apply(&mut self.view, &self.reports);
+        self.view.unshared
+    }
+
     pub(super) fn cluster_domain(&self) -> &str {
         &self.config.cluster_domain
     }
@@ -118,6 +126,9 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
     } = routes;
     if let Some(flags) = &config.flags {
         add_default_tunnel(facts, all, &flags.name, default_tunnel.as_deref());
+    }
+    if config.host_ownership == HostOwnership::Routes {
+        refusals::apply(&mut view, &reports);
     }
     facts.keep_hosts(&kept_hosts);
     facts.deleted.extend(lingering.iter().map(RouteKey::member));

@@ -2,6 +2,8 @@
 
 use plan::trace::Summary;
 
+use plan::routing::model::HostOwnership;
+
 use super::*;
 
 /// The objects of the namespace `team`. None of them works, and each names or covers a host of `default`.
@@ -38,7 +40,7 @@ const STRANGERS: &str = "
 
 #[test]
 fn no_failing_object_of_a_tenant_takes_down_or_opens_another_namespaces_host() {
-    in_world(Options { own_hosts: true, ..options() }, async |world| {
+    in_world(Options { hosts: HostOwnership::Namespace, ..options() }, async |world| {
         serve_both(world, "").await;
         let zone = resource("Zone", "site", "accountRef: {name: main}, name: example.com")
             .replace("site}", "site, annotations: {kflare.dev/management-policy: observe}}");

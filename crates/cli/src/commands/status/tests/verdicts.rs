@@ -9,6 +9,8 @@ use sandbox::cloudflare::{Plan, Token, TokenStatus};
 use sandbox::fault::{Fault, Target};
 use serde_json::json;
 
+use plan::routing::model::HostOwnership;
+
 use super::visitors::nonsense_changes_no_verdict;
 use super::*;
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
@@ -285,7 +287,7 @@ fn a_host_is_down_until_its_fix_or_its_first_rule_is_written() {
 
 #[test]
 fn a_mistake_takes_down_no_host_that_works_beside_it() {
-    in_world(Options { connector: true, own_hosts: true, ..options() }, async |world| {
+    in_world(Options { connector: true, hosts: HostOwnership::Namespace, ..options() }, async |world| {
         serve_both(world, "").await;
         let default = "{service: {name: gone, port: {number: 80}}}";
         let both = ingress("whole", "origin", 80)

@@ -40,7 +40,7 @@ pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
         reader.watched("HTTPRoute").iter().for_each(|object| reader.route(object));
     }
     reader.hosts.values_mut().for_each(Host::share_with_canaries);
-    if options.own_hosts {
+    if options.has_host_owners() {
         reader.hosts.values_mut().for_each(keep_first_namespace);
     }
     for request in &mut reader.hostless.paths {

@@ -4,15 +4,12 @@ use super::{Answers, Flow, Placements, Records, UnitContext};
 use crate::registry::{Registry, RegistryRequest};
 use crate::routing::dns::LiveRecords;
 use crate::routing::index::Index;
-use crate::routing::model::HostOwnership;
 use crate::routing::reconcile::RegistryStage;
 
 impl Records {
     /// Gives each shared host to the namespace that the registry lists, if that has a route for it here.
     pub(super) fn follow_holders(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        if cx.index.settings.config.host_ownership != HostOwnership::Namespace
-            || !cx.index.settings.has_registry
-        {
+        if !cx.index.needs_served_hosts(&self.view) || !cx.index.settings.has_registry {
             return Ok(());
         }
         cx.index.load_holders(&self.view, seen)?;

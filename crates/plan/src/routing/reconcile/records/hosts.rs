@@ -13,7 +13,7 @@ use crate::model::unit::Projection;
 use crate::registry::Registry;
 use crate::routing::dns::{LiveRecords, OtherWriters, Placement, ZoneScope, plan_zone};
 use crate::routing::index::last_sync::Leaving;
-use crate::routing::model::{HostOwnership, Notice};
+use crate::routing::model::Notice;
 use crate::routing::reconcile::registration::ZoneHosts;
 use crate::routing::source::member_of;
 
@@ -31,7 +31,7 @@ impl Records {
         let marks = &|registry: &Registry| self.mark_objects(index, registry);
         let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources, marks };
         let publishers = Publishers::new(list_publishers(resources));
-        let has_tenants = index.settings.config.host_ownership == HostOwnership::Namespace;
+        let has_tenants = index.needs_served_hosts(&self.view);
         let registry = hosts.registry(seen)?;
         let mut placements = Placements::default();
         if let Some(registry) = registry {

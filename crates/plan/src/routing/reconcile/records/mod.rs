@@ -42,7 +42,7 @@ use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
-use crate::routing::model::{ANY_ROUTE, HostOwnership, Moment, Notice};
+use crate::routing::model::{ANY_ROUTE, Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome, RouteKey};
 
@@ -201,7 +201,8 @@ impl Records {
 
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
     fn snapshot(zone: &str, class: Class, time: Timestamp, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        if cx.index.settings.config.host_ownership == HostOwnership::Namespace
+        let view = cx.index.view();
+        if view.as_ref().is_some_and(|view| cx.index.needs_served_hosts(view))
             && cx.index.has_unread_tunnel()
             && cx.index.zone(zone).is_some()
         {
@@ -209,7 +210,7 @@ impl Records {
             cx.index.memory.records.entry(zone.to_owned()).or_default().desired_digest = None;
             return end(NextCheck::Wait);
         }
-        let (view, index) = (cx.index.view(), &*cx.index);
+        let index = &*cx.index;
         let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
             TunnelOwnership::Asked { zones, .. } if zones.contains(zone) => {

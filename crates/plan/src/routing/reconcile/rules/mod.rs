@@ -467,6 +467,7 @@ impl Rules {
             failure: None,
             is_locked_out: false,
             served_hosts,
+            first_paths: BTreeSet::new(),
             left: left.cloned(),
             version: self.version,
             held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.route.key.clone()).collect(),

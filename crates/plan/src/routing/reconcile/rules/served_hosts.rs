@@ -1,4 +1,6 @@
-//! Tracks which hosts a tunnel serves for which namespace, for `--host-ownership=namespace`.
+//! Tracks which hosts a tunnel serves for which namespace, for `--host-ownership`.
+
+use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 
@@ -11,32 +13,33 @@ use crate::routing::reconcile::Answers;
 use crate::routing::reconcile::step::{Flow, end};
 use crate::routing::reconcile::unit::UnitContext;
 use crate::routing::tunnel::host_ownership::{self, Served};
+use crate::routing::tunnel::live_paths;
 
 impl Rules {
-    /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
+    /// Where namespaces compete for hosts, the snapshot is valid only once it is known which hosts every tunnel serves.
     pub(super) fn learn_served_hosts(
         &mut self,
         seen: &Answers,
         UnitContext { index, wakes, resources, now, .. }: &mut UnitContext<'_>,
     ) -> Flow<()> {
-        if index.settings.config.host_ownership != HostOwnership::Namespace {
+        let mode = index.settings.config.host_ownership;
+        if mode == HostOwnership::Shared {
             return Ok(());
         }
         if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
             index.load_holders(&self.view, seen)?;
-            let view = index.view_without_host_ownership().unwrap_or_default();
-            let all = view.exposed.iter().map(|one| &*one.exposed);
-            let (live, domain) = (self.live_rules(), &index.settings.config.cluster_domain);
-            let mut served = host_ownership::served_by_rules(live, all, domain);
-            served.extend(host_ownership::reserved(live, domain).filter(|_| index.settings.has_registry));
-            if let Some(last) = self.last(index) {
-                last.served_hosts = Some(served);
+            self.attribute_first_rules(index);
+            let is_contested = index.view().is_some_and(|view| index.needs_served_hosts(&view));
+            if is_contested || index.needs_served_hosts(&self.view) {
+                index.wake_rules(wakes);
+                return end(NextCheck::Wait);
             }
-            index.wake_rules(wakes);
+        }
+        if index.needs_served_hosts(&self.view) && index.has_unread_tunnel() {
             return end(NextCheck::Wait);
         }
-        if index.has_unread_tunnel() {
-            return end(NextCheck::Wait);
+        if mode == HostOwnership::Routes {
+            return Ok(());
         }
         // A restart must not give a route the host that it was refused before.
         let left = index
@@ -49,10 +52,28 @@ impl Rules {
         Ok(())
     }
 
+    /// Notes for which routes the tunnel serves the rules that this process has found.
+    fn attribute_first_rules(&self, index: &mut Index) {
+        let view = index.view_without_host_ownership().unwrap_or_default();
+        let all = view.exposed.iter().map(|routed| &*routed.exposed);
+        let (live, domain) = (self.live_rules(), &index.settings.config.cluster_domain);
+        let mut served = host_ownership::served_by_rules(live, all.clone(), domain);
+        let mut paths = BTreeSet::new();
+        if index.settings.config.host_ownership == HostOwnership::Routes {
+            paths = live_paths::of_live_rules(live, all, domain);
+        } else if index.settings.has_registry {
+            served.extend(host_ownership::reserved(live, domain));
+        }
+        if let Some(last) = self.last(index) {
+            (last.served_hosts, last.first_paths) = (Some(served), paths);
+        }
+    }
+
     /// Queues a dry run's rules again if their hosts have changed. The operator would evict a route at its next drift check, once
     /// the hosts that it found at its start are no longer reserved.
     pub(super) fn preview_evictions(&self, served: Option<&Served>, cx: &mut UnitContext<'_>) {
         if cx.index.is_preview()
+            && cx.index.needs_served_hosts(&self.view)
             && self.last(cx.index).is_some_and(|last| last.served_hosts.as_ref() != served)
         {
             cx.index.wake_rules(cx.wakes);
@@ -63,10 +84,15 @@ impl Rules {
     pub(super) fn served_hosts(&self, index: &Index) -> Option<Served> {
         let left = self.others.left.as_ref();
         let own = self.exposed.len() - usize::from(left.is_some());
-        (index.settings.config.host_ownership == HostOwnership::Namespace).then(|| {
+        let mode = index.settings.config.host_ownership;
+        if mode == HostOwnership::Shared {
+            return None;
+        }
+        let mut served = host_ownership::served_by(&self.exposed[..own]);
+        if mode == HostOwnership::Namespace {
             let reserved = host_ownership::reserved(self.live_rules(), &index.settings.config.cluster_domain);
-            let reserved = reserved.filter(|(host, _)| left.is_some_and(|left| left.hosts.contains(host)));
-            reserved.chain(host_ownership::served_by(&self.exposed[..own])).collect()
-        })
+            served.extend(reserved.filter(|(host, _)| left.is_some_and(|left| left.hosts.contains(host))));
+        }
+        Some(served)
     }
 }

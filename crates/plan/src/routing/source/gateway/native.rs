@@ -25,7 +25,7 @@ use crate::routing::model::{
     PathReport, Precedence, Reach, Role, RouteState, SERVICE, Selection, Watched, is_frozen, is_observed,
 };
 use crate::routing::source::interface::Inputs;
-use crate::routing::source::{Topology, annotations};
+use crate::routing::source::{Topology, annotations, restriction};
 
 /// The Gateways or the Services of a route.
 pub(super) fn references(route: &Resource, of: Watched) -> BTreeSet<Key> {
@@ -129,6 +129,7 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
         Err(_) => exposed.hosts = Some(hosts.keys().flatten().cloned().collect()),
     }
     annotations::warn_of_unknown(&mut exposed, &route.metadata, &[]);
+    withhold_if_restricted(&mut exposed, &route.metadata);
     let mut possible = possible_hosts(route, gateways(route, topology));
     match assignment.selection {
         Selection::Foreign if hosts.is_empty() => exposed.hosts = Some(possible.clone()),
@@ -146,6 +147,19 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
         exposed.without_hosts(|host| refused.contains(host));
     }
     exposed.protected(access::of_route(route, &its, topology), inputs)
+}
+
+/// Controllers such as Kong read their restrictions from the annotations of an HTTPRoute too.
+fn withhold_if_restricted(exposed: &mut Exposed, route: &Meta) {
+    let keys = restriction::keys(route).join(", ");
+    if !keys.is_empty() {
+        let text = format!(
+            "not enforced: access restrictions; publish the Gateway of the controller that implements these annotations, or \
+             remove them if you can do without: {keys}"
+        );
+        exposed.notice(Blocking, Reason::AnnotationNotEnforced, text);
+        restriction::withhold(exposed, route);
+    }
 }
 
 /// The listener that gets the requests for a host. Of several, the smallest does.

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::model::{gitops, selector};
 use crate::routing::model::watched::{Role, Watched};
-use crate::routing::source::annotations;
+use crate::routing::source::{annotations, foreign};
 
 /// The kind HTTPRoute.
 pub const HTTP_ROUTE: Watched = Watched {
@@ -19,7 +19,7 @@ pub const HTTP_ROUTE: Watched = Watched {
     role: Role::Route,
     is_optional: true,
     // A published Gateway may select its routes by any label or annotation.
-    prune: |route| selector::prune(&mut route.metadata, is_relevant),
+    prune: |route| selector::prune(&mut route.metadata, |key| is_relevant(key) || foreign::is_relevant(key)),
 };
 
 /// A route that kflare does not serve. A DNSPublisher can publish its hosts.

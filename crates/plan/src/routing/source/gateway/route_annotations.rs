@@ -11,8 +11,8 @@ use crate::model::finding::Scope;
 use crate::model::listed;
 use crate::routing::model::notice::Severity::Advisory;
 use crate::routing::model::{Notice, key as keys, protection};
-use crate::routing::source::annotations;
 use crate::routing::source::interface::Inputs;
+use crate::routing::source::{annotations, restriction};
 
 /// The annotations that work on the route of a published Gateway. Any edit of a route causes a reconcile.
 const READ_ON_ROUTES: [&str; 4] =
@@ -56,6 +56,9 @@ pub(super) fn without_effect(gateway: &Resource, inputs: &Inputs<'_>) -> Vec<Not
 }
 
 fn warning(gateway: &Resource, written: &str, value: &str) -> Option<(String, Reason)> {
+    if written == restriction::ADDED {
+        return None;
+    }
     if written.starts_with(protection::WARNING) {
         return Some((value.to_owned(), Reason::UnknownAnnotation));
     }

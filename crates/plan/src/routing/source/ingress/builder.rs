@@ -3,22 +3,23 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use kinds::names::ingress::{ACCESS, BACKEND_PROTOCOL, PUBLIC};
+use kinds::names::ingress::BACKEND_PROTOCOL;
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
 use super::objects::{Backend, PathEntry, Rule, Spec};
 use super::paths::{self, PathError, PathNote, Syntax};
-use super::{SOURCE, foreign, status};
+use super::{SOURCE, status};
 use crate::dns::host;
 use crate::model::finding::Scope;
 use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
     Options, OriginSettings, Path, PathOutcome, PathReport, Resolved, RouteState, UNAVAILABLE, Unavailable,
-    matches_all, parse, resolve, warning,
+    matches_all, parse, resolve,
 };
 use crate::routing::source::annotations::{self, matches_anywhere};
+use crate::routing::source::{foreign, restriction};
 
 /// Resolves an Ingress. One that cannot be parsed is returned as held.
 pub fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
@@ -65,13 +66,7 @@ impl<'a> ExposureBuilder<'a> {
         if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
             self.exposed.notice(Blocking, Reason::AnnotationNotEnforced, unenforced);
         }
-        if let Some(key) = foreign::restriction(metadata, &self.options).filter(|_| !self.options.is_public) {
-            let text = format!(
-                "requests return 503, because kflare cannot enforce annotation {key}; set annotation {ACCESS} to the name of \
-                 an AccessApplication, or {PUBLIC} to \"true\" if anyone may reach the Service"
-            );
-            self.exposed.withheld.push((None, Some(warning(Scope::All, text))));
-        }
+        restriction::withhold(&mut self.exposed, metadata);
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;
             if self.exposed.standing == RouteState::Served {

@@ -3,7 +3,6 @@
 mod builder;
 mod class;
 mod declared_paths;
-mod foreign;
 mod objects;
 mod paths;
 mod status;
@@ -16,7 +15,7 @@ use kinds::table::Scope;
 pub use self::builder::expose;
 pub(crate) use self::class::select;
 use super::interface::StatusForm;
-use super::{RouteSource, annotations, misspelled};
+use super::{RouteSource, annotations, foreign, misspelled};
 use crate::model::gitops;
 use crate::routing::model::watched::{Role, Watched};
 

@@ -2,7 +2,7 @@
 //!
 //! kflare reads ingress-nginx's annotations for regular expressions and canaries. It does not implement the others,
 //! and warns about those that restrict access, change routing or ask for more than Cloudflare allows. Those that only tune a
-//! proxy are ignored.
+//! proxy are ignored. Under an unknown prefix, only names that plainly mean authentication or a list of addresses count.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -33,6 +33,49 @@ const OTHERS: [&str; 14] = [
     "alb.ingress.kubernetes.io/",
 ];
 
+/// The annotations whose names do not say what they do, with their whole keys. ngrok's name other objects, and Skipper's hold code.
+const OPAQUE: [(&str, Feature); 6] = [
+    ("k8s.ngrok.com/traffic-policy", Feature::Middleware),
+    ("k8s.ngrok.com/modules", Feature::Middleware),
+    ("ngrok.com/traffic-policy", Feature::Middleware),
+    ("zalando.org/skipper-filter", Feature::Filters),
+    ("zalando.org/skipper-predicate", Feature::Filters),
+    ("zalando.org/skipper-routes", Feature::Filters),
+];
+
+/// The parts of Skipper's filters and predicates that keep visitors out.
+const RESTRICTING_FILTERS: [&str; 8] =
+    ["auth", "oidc", "jwt", "webhook(", "source(", "sourcefromlast(", "clientip(", "status(40"];
+
+/// The words of a name under an unknown prefix that plainly mean each feature. `-` stands for any separator.
+const PLAIN_WORDS: [(Feature, &str); 2] = [
+    (
+        Feature::Authentication,
+        "auth authn authentication basicauth forwardauth htpasswd oauth oauth2 oidc jwt saml sso",
+    ),
+    (
+        Feature::SourceAddresses,
+        "whitelist allowlist allow-list blacklist blocklist denylist deny-list greylist ip-policy ip-policies ip-restriction \
+         allowed-ips allowed-cidrs source-range source-ranges",
+    ),
+];
+
+/// The words with which such a name turns the feature off, or applies it to something other than visitors.
+const OTHER_MEANINGS: &str = "no skip disable disabled cors origin origins limit ratelimit checksum";
+
+/// The parts of the prefixes of tools that serve no requests. Their names often mention a login, as in `checksum/oauth-secret`.
+const NOT_CONTROLLERS: [&str; 9] = [
+    "checksum",
+    "kflare",
+    "strrl.dev",
+    "argoproj.io",
+    "gethomepage.dev",
+    "hashicorp.com",
+    "cert-manager.io",
+    "uptime",
+    "monitor",
+];
+
 const USE_REGEX: &str = "use-regex";
 const CANARY: &str = "canary";
 
@@ -43,7 +86,7 @@ const UPLOAD_MEGABYTES_MAX: u64 = 100;
 const RESPONSE_SECONDS_MAX: u64 = 125;
 
 /// The values that switch a feature off.
-const OFF: [&str; 3] = ["", "false", "off"];
+const OFF: [&str; 5] = ["", "false", "off", "no", "disabled"];
 
 /// A feature of another controller. Variants are in the order of the warning, with access restrictions first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,6 +98,7 @@ enum Feature {
     RateLimits,
     Middleware,
     Snippets,
+    Filters,
     Passthrough,
     BackendProtocol,
     BackendCertificate,
@@ -149,8 +193,8 @@ const RESTRICTING: [&str; 9] =
 const RESTRICTING_WORDS: [&str; 10] =
     ["sso", "oidc", "jwt", "login", "client", "mtls", "acl", "vpn", "ip", "key"];
 
-/// Returns the first annotation that keeps some visitors out, or may do so.
-pub(super) fn restriction<'m>(metadata: &'m Meta, options: &Options) -> Option<&'m str> {
+/// Returns the annotations that keep some visitors out, or may do so.
+pub(super) fn restrictions(metadata: &Meta) -> Vec<&str> {
     let restricts = |(key, value): &(&String, &String)| {
         let value = value.trim().to_ascii_lowercase();
         let may_restrict =
@@ -162,15 +206,19 @@ pub(super) fn restriction<'m>(metadata: &'m Meta, options: &Options) -> Option<&
                 && !may_restrict(name)
         };
         let is_opaque = key.ends_with("router.tls.options");
-        feature_of(key).filter(|it| !it.is_satisfied(&value, options)).is_some_and(|feature| match feature {
+        feature_of(key).filter(|feature| !feature.is_off(&value)).is_some_and(|feature| match feature {
             Feature::Authentication if !is_opaque => true,
             Feature::SourceAddresses | Feature::EntryPoints => true,
             Feature::Authentication | Feature::Middleware => !value.split(',').all(tunes),
             Feature::Snippets => may_restrict(&value),
+            Feature::Filters => {
+                let calls = value.replace("authorization", "");
+                RESTRICTING_FILTERS.iter().any(|part| calls.contains(part))
+            }
             _ => false,
         })
     };
-    metadata.annotations.iter().find(restricts).map(|(key, _)| key.as_str())
+    metadata.annotations.iter().filter(restricts).map(|(key, _)| key.as_str()).collect()
 }
 
 /// Whether kflare reads the annotation or may warn about it.
@@ -216,13 +264,31 @@ fn name_of(key: &str) -> Option<&str> {
 }
 
 fn feature_of(key: &str) -> Option<Feature> {
-    let name = name_of(key)?.to_ascii_lowercase();
+    let Some(name) = name_of(key).map(str::to_ascii_lowercase) else {
+        return feature_under_unknown_prefix(key);
+    };
     let matches = |pattern: &str| match (pattern.strip_prefix('*'), pattern.strip_suffix('*')) {
         (Some(end), _) => name.ends_with(end),
         (_, Some(start)) => name.starts_with(start),
         _ => name == pattern,
     };
     FEATURES.iter().find(|(_, names)| names.split(' ').any(matches)).map(|(feature, _)| *feature)
+}
+
+fn feature_under_unknown_prefix(key: &str) -> Option<Feature> {
+    if let Some((_, feature)) = OPAQUE.iter().find(|(known, _)| *known == key) {
+        return Some(*feature);
+    }
+    let (prefix, name) = key.split_once('/')?;
+    if NOT_CONTROLLERS.iter().any(|part| prefix.contains(part)) {
+        return None;
+    }
+    let name = format!("-{}-", name.to_ascii_lowercase().replace(['_', '.'], "-"));
+    let has_any = |words: &str| words.split(' ').any(|word| name.contains(&format!("-{word}-")));
+    if has_any(OTHER_MEANINGS) {
+        return None;
+    }
+    PLAIN_WORDS.iter().find(|(_, words)| has_any(words)).map(|(feature, _)| *feature)
 }
 
 /// Parses a number with one of these units, each of which comes with its factor.
@@ -233,25 +299,33 @@ fn quantity(value: &str, units: &[(&str, u64)]) -> Option<u64> {
 }
 
 impl Feature {
+    /// Whether an annotation with this lowercase value asks for nothing.
+    fn is_off(self, value: &str) -> bool {
+        match (self, value) {
+            (
+                Self::SourceAddresses,
+                "internet-facing" | "0.0.0.0/0" | "0.0.0.0/0,::/0" | "0.0.0.0/0, ::/0",
+            )
+            | (Self::Authentication, "none") => true,
+            _ if OFF.contains(&value) => true,
+            // These are the conventional names of Traefik's public ports. Any other may be a private one.
+            (Self::EntryPoints, _) => {
+                value.split(',').all(|name| matches!(name.trim(), "web" | "websecure" | "http" | "https"))
+            }
+            _ => false,
+        }
+    }
+
     /// Whether visitors already get what an annotation with this lowercase value asks for.
     fn is_satisfied(self, value: &str, options: &Options) -> bool {
         let (origin, is_https) = (&options.origin, options.scheme == "https");
-        OFF.contains(&value)
+        self.is_off(value)
             || match (self, value) {
                 (Self::BackendProtocol, "http" | "auto_http" | "h1") => true,
                 (Self::BackendProtocol, "grpc" | "grpcs" | "h2" | "h2c") => origin.http2_origin == Some(true),
                 (Self::BackendProtocol, _) => is_https,
-                (
-                    Self::SourceAddresses,
-                    "internet-facing" | "0.0.0.0/0" | "0.0.0.0/0,::/0" | "0.0.0.0/0, ::/0",
-                )
-                | (Self::Authentication, "none") => true,
                 (Self::BackendCertificate, "on") => origin.no_tls_verify == Some(false),
                 (Self::HostHeader, _) => origin.http_host_header.is_some(),
-                // These are the conventional names of Traefik's public ports. Any other may be a private one.
-                (Self::EntryPoints, _) => {
-                    value.split(',').all(|name| matches!(name.trim(), "web" | "websecure" | "http" | "https"))
-                }
                 (Self::Rewrites | Self::Routing, "pathprefix") => true,
                 // To nginx, a size of 0 means no limit.
                 (Self::LargeUploads, _) => {
@@ -273,6 +347,7 @@ impl Feature {
             Self::RateLimits => "rate limits",
             Self::Middleware => "middleware",
             Self::Snippets => "configuration snippets",
+            Self::Filters => "filters and predicates",
             Self::Passthrough => "TLS passthrough",
             Self::BackendProtocol => "the backend protocol",
             Self::BackendCertificate => "backend certificates",

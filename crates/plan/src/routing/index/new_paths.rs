@@ -1,0 +1,185 @@
+//! Applies `--host-ownership=routes` to a view: an Ingress gets no new path on a host that a route of another namespace holds.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kinds::Reason;
+use kinds::names::ALLOWED_NAMESPACES;
+
+use super::Index;
+use super::view::RoutingView;
+use crate::RouteKey;
+use crate::dns::AllowedNamespaces;
+use crate::dns::host::is_wildcard;
+use crate::model::finding::{Finding, Scope};
+use crate::routing::model::{Exposed, Exposure, HostOwnership, Notice, RouteState, Severity, covering};
+use crate::routing::source::ingress::INGRESS;
+use crate::routing::tunnel::host_ownership::{self, Served};
+use crate::routing::tunnel::live_paths::{self, LivePath};
+
+/// An Ingress that keeps paths on another namespace's host only because they are live.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Unshared {
+    /// The route that holds the host.
+    pub holder: RouteKey,
+    /// The host.
+    pub host: String,
+    /// The Ingress.
+    pub guest: RouteKey,
+}
+
+impl Index {
+    /// Whether it must be known what every tunnel serves before the rules or records of `view` are written.
+    pub(crate) fn needs_served_hosts(&self, view: &RoutingView) -> bool {
+        match self.settings.config.host_ownership {
+            HostOwnership::Shared => false,
+            HostOwnership::Routes => !view.shared_hosts.is_empty(),
+            HostOwnership::Namespace => true,
+        }
+    }
+
+    /// Removes from each Ingress the new paths on hosts that other namespaces hold and do not share.
+    pub(super) fn refuse_new_paths(&self, view: &mut RoutingView) {
+        let holders = self.find_exact_holders(view);
+        if holders.is_empty() {
+            return;
+        }
+        let (shares, live) = (shares(view), self.live_paths(&holders));
+        for position in 0..view.exposed.len() {
+            let routed = &view.exposed[position];
+            let guest = routed.exposed.route.key.clone();
+            if guest.kind != INGRESS.kind || routed.exposed.standing == RouteState::Going {
+                continue;
+            }
+            let is_shared = |host: &str, holder: &RouteKey| {
+                let mut lists =
+                    covering(host).filter_map(|name| shares.get(&(name, holder.namespace.to_string())));
+                holder.namespace == guest.namespace || lists.any(|list| list.includes(&guest.namespace))
+            };
+            let held = routed.exposed.named_hosts().filter_map(|host| holders.get_key_value(host));
+            let unshared = Vec::from_iter(held.filter(|(host, holder)| !is_shared(host, holder)));
+            if unshared.is_empty() {
+                continue;
+            }
+            // Nothing that may be live is refused, so a route stays as it is until its tunnel's rules have been read.
+            let is_known = self.is_live_without_rules(routed) == Some(false);
+            for (host, holder) in unshared {
+                let route = Arc::make_mut(&mut view.exposed[position].exposed);
+                if is_known {
+                    keep_live_paths(route, host, holder, &live);
+                }
+                if route.named_hosts().any(|name| name == host) {
+                    view.unshared.push(Unshared {
+                        holder: holder.clone(),
+                        host: host.clone(),
+                        guest: guest.clone(),
+                    });
+                }
+            }
+        }
+    }
+
+    /// Returns the holder of each host that several namespaces name, and notes those hosts in the view.
+    fn find_exact_holders(&self, view: &mut RoutingView) -> BTreeMap<String, RouteKey> {
+        let stored = &self.memory.holders.routes.stored;
+        if stored.is_empty() && !is_contested(view) {
+            return BTreeMap::new();
+        }
+        let mut served = Vec::from_iter(
+            self.memory.served.values().filter_map(|tunnel| tunnel.rules.served_hosts.as_ref()),
+        );
+        let by_status: Served;
+        if served.is_empty() && self.is_preview() {
+            // A command that reads no rules goes by the routes' status.
+            let with_address = view.exposed.iter().filter(|routed| routed.exposed.address.is_some());
+            by_status = host_ownership::served_by(&Vec::from_iter(
+                with_address.map(|routed| Arc::clone(&routed.exposed)),
+            ));
+            served.push(&by_status);
+        }
+        let all = Vec::from_iter(view.exposed.iter_mut().map(|routed| &mut routed.exposed));
+        let (shared, holders) = host_ownership::exact_holders(&all, &view.grants, &served, stored);
+        view.shared_hosts = shared;
+        holders
+    }
+
+    /// The paths that any tunnel serves on the hosts that have these holders.
+    fn live_paths(&self, holders: &BTreeMap<String, RouteKey>) -> BTreeSet<LivePath> {
+        let mut live = BTreeSet::new();
+        for rules in self.memory.served.values().map(|tunnel| &tunnel.rules) {
+            live.extend(rules.first_paths.iter().filter(|path| holders.contains_key(&path.host)).cloned());
+            for rule in rules.synced.iter().flatten() {
+                if rule.host.as_ref().is_some_and(|host| holders.contains_key(host)) {
+                    live.extend(live_paths::of_rule(rule, &self.settings.config.cluster_domain));
+                }
+            }
+        }
+        live
+    }
+}
+
+/// Whether several namespaces name a host that is no wildcard.
+fn is_contested(view: &RoutingView) -> bool {
+    let mut namespaces = BTreeMap::new();
+    for route in view.exposed.iter().map(|routed| &routed.exposed) {
+        for host in route.named_hosts().filter(|host| !is_wildcard(host)) {
+            let namespace = &route.claimant(host).key.namespace;
+            if *namespaces.entry(host).or_insert(namespace) != namespace {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+/// The namespaces with which the routes share each host, by the host and their own namespace.
+fn shares(view: &RoutingView) -> BTreeMap<(String, String), AllowedNamespaces> {
+    let mut shares: BTreeMap<_, AllowedNamespaces> = BTreeMap::new();
+    for route in
+        view.exposed.iter().map(|routed| &routed.exposed).filter(|route| route.standing != RouteState::Going)
+    {
+        for host in route.named_hosts() {
+            let claimant = &route.claimant(host).key;
+            if let Some(list) = view.grants.get(claimant) {
+                shares.entry((host.to_owned(), claimant.namespace.to_string())).or_default().add_all(list);
+            }
+        }
+    }
+    shares
+}
+
+/// Leaves a route with those of its paths on a host that are `live` for its namespace, and warns of the others.
+fn keep_live_paths(route: &mut Exposed, host: &str, holder: &RouteKey, live: &BTreeSet<LivePath>) {
+    let namespace = route.route.key.namespace.to_string();
+    let is_here = |path: &&Exposure| path.host.as_deref() == Some(host);
+    let is_live =
+        |path: &&Exposure| live.contains(&LivePath::new(host, &namespace, path.expression.as_deref()));
+    let keeps_host = if route.is_held() {
+        // It keeps its live rules, whatever it declares.
+        let first = live.range(LivePath::new(host, &namespace, None)..).next();
+        first.is_some_and(|path| path.host == host && path.namespace == namespace)
+    } else {
+        route.named().iter().filter(is_here).any(|path| is_live(&path))
+    };
+    if !keeps_host {
+        let refusal = Notice::HostNotAllowed { host: host.to_owned(), route: holder.clone() };
+        return route.deny_hosts(|name, _| (name == host).then(|| refusal.clone()));
+    }
+    let new = route.named().iter().filter(is_here).filter(|path| !is_live(path));
+    for path in BTreeSet::from_iter(new.map(|path| path.path.text.clone())) {
+        if route.standing == RouteState::Served {
+            route.notices.push(refused_path(host, path, holder));
+        }
+    }
+    route.exposures.retain(|path| !is_here(&path) || is_live(&path));
+}
+
+fn refused_path(host: &str, path: String, holder: &RouteKey) -> Notice {
+    let text = format!(
+        "path {path:?} of host {host:?} is not served because the host belongs to the namespace of {kind} {holder}; use another \
+         host, or ask for this namespace to be added to that {kind}'s annotation {ALLOWED_NAMESPACES}",
+        kind = holder.kind
+    );
+    let finding = Finding { path: Some(path), ..Finding::new(Reason::HostNotAllowed, Scope::host(host)) };
+    Notice::OfSource(Severity::Blocking, Reason::HostNotAllowed, text, Box::new(finding))
+}

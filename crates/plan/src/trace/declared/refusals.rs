@@ -1,0 +1,46 @@
+//! Takes from the Ingresses the paths that `--host-ownership=routes` refuses. Which paths are new depends on the live rules,
+//! so the operator's Warnings decide.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kinds::Reason;
+
+use crate::model::{Event, MemberId};
+use crate::routing::index::view::RoutingView;
+use crate::routing::model::{Notice, Severity};
+
+pub(super) fn apply(view: &mut RoutingView, reports: &[(MemberId, Vec<Event>, bool)]) {
+    if view.shared_hosts.is_empty() {
+        return;
+    }
+    let reports = BTreeMap::from_iter(reports.iter().map(|(route, events, _)| (route, events)));
+    let mut denied = BTreeSet::new();
+    for route in view.exposed.iter_mut().map(|routed| &mut routed.exposed) {
+        let events = reports.get(&route.route.key.member()).copied().into_iter().flatten();
+        for event in events.filter(|event| event.reason == Reason::HostNotAllowed) {
+            let Some(finding) = &event.finding else { continue };
+            let Some(host) = finding.scope.named().iter().find(|host| view.shared_hosts.contains_key(*host))
+            else {
+                continue;
+            };
+            let route = Arc::make_mut(route);
+            let notice =
+                Notice::OfSource(Severity::Blocking, event.reason, event.note.clone(), finding.clone());
+            if let Some(refused) = &finding.path {
+                let count = route.exposures.len();
+                route.exposures.retain(|path| path.host.as_ref() != Some(host) || path.path.text != *refused);
+                // The operator's own view has the notice already.
+                if route.exposures.len() < count {
+                    route.notices.push(notice);
+                }
+            } else {
+                route.deny_hosts(|name, _| (name == host).then(|| notice.clone()));
+                denied.insert((host, route.route.key.clone()));
+            }
+        }
+    }
+    view.unshared.retain(|entry| {
+        [&entry.guest, &entry.holder].into_iter().all(|route| !denied.contains(&(&entry.host, route.clone())))
+    });
+}
