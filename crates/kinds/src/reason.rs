@@ -345,7 +345,8 @@ reasons! {
     /// Event on an Ingress: it no longer has a class that kflare handles, so its tunnel rules and DNS records were
     /// removed. If this was not intended, check `spec.ingressClassName` and the IngressClass.
     Released => None,
-    /// Event on an Ingress: `spec.tls` is ignored, because Cloudflare terminates TLS. You can remove the field.
+    /// Event on a route that asks for HTTPS: its host also answers plain HTTP until you turn on Always Use HTTPS for the zone.
+    /// `spec.tls` is ignored, because Cloudflare terminates TLS.
     TLSIgnored => None,
     /// Event on an Ingress: a rule was skipped because its host is not a valid DNS name, or because it has no paths and
     /// the Ingress has no default backend. On an HTTPRoute: a rule asks for something that
@@ -416,7 +417,8 @@ reasons! {
     TunnelConfigurationConflict => Look,
     /// Event on a Tunnel or on kflare's own Deployment: an object with the name that kflare needs for cloudflared
     /// already exists, and kflare does not manage it or cannot update it. The object is left unchanged. If nothing
-    /// else needs it, delete it to let kflare create its own.
+    /// else needs it, delete it to let kflare create its own. If the message quotes a refusal of the API server, correct
+    /// cloudflared's settings or the admission policy instead.
     ConnectorConflict => Wait,
     /// Event on an Ingress, and on its Tunnel or kflare's own Deployment: no cloudflared Pod has been available for two
     /// minutes, so no request reaches the cluster. Fix the cause that the message quotes from the Deployment.

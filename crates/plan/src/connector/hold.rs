@@ -47,6 +47,9 @@ pub enum Hold {
         /// The Deployment's name.
         name: String,
     },
+    /// An admission policy or the API server's validation refuses the manifest.
+    #[error("the API server refuses cloudflared's Deployment: {0}")]
+    Refused(String),
     /// The object is being deleted. It is recreated once it is gone.
     #[error("{target} {name} is being deleted")]
     Terminating {
@@ -69,7 +72,9 @@ impl Hold {
     #[must_use]
     pub const fn reason(&self) -> Option<Reason> {
         match self {
-            Self::NotManaged { .. } | Self::OtherSelector { .. } => Some(Reason::ConnectorConflict),
+            Self::NotManaged { .. } | Self::OtherSelector { .. } | Self::Refused(_) => {
+                Some(Reason::ConnectorConflict)
+            }
             Self::NameTooLong { .. } => Some(Reason::InvalidSpec),
             Self::Unread(_)
             | Self::Unknown { .. }
@@ -87,6 +92,7 @@ impl Hold {
             Self::OwnerMissing
                 | Self::NotManaged { .. }
                 | Self::OtherSelector { .. }
+                | Self::Refused(_)
                 | Self::NameTooLong { .. }
         )
     }

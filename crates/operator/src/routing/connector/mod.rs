@@ -26,7 +26,7 @@ use plan::{Event, Lookup, MemberId, NextCheck};
 use serde_json::Value;
 
 use self::health::Observed;
-use self::objects::{ConnectorObjects, deployments};
+use self::objects::{ConnectorObjects, WriteError, deployments};
 use super::context::ReconcileContext;
 use crate::cache::object::{self, connector_resource};
 
@@ -214,10 +214,11 @@ async fn apply_steps(
                 return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift));
             }
             Decision::Hold(hold) => return Err(held(work, tunnel, &hold, about.clone())),
-            Decision::Step(step) => {
-                parts.send(&step, token.as_ref()).await?;
-                health::sent(work, tunnel, &step, about);
-            }
+            Decision::Step(step) => match parts.send(&step, token.as_ref()).await {
+                Ok(()) => health::sent(work, tunnel, &step, about),
+                Err(WriteError::Held(hold)) => return Err(held(work, tunnel, &hold, about.clone())),
+                Err(WriteError::Failed(error)) => return Err(error),
+            },
         }
     }
     Err(ReconcileError::fault(

@@ -10,9 +10,9 @@ use kinds::Key;
 use kinds::names::{FIELD_MANAGER, connector as key};
 use kube::Api;
 use kube::api::{DeleteParams, Patch, PatchParams, Preconditions};
-use kube::core::PartialObjectMeta;
+use kube::core::{PartialObjectMeta, Status};
 use plan::Lookup;
-use plan::connector::{Apply, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
+use plan::connector::{Apply, Hold, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
 use plan::limits::CONNECTOR_POLL_INTERVAL;
 use plan::routing::index::TunnelToken;
 use plan::routing::index::previous::RunningTunnels;
@@ -23,6 +23,28 @@ use crate::cache::object::{Object, connector_resource};
 use crate::routing::context::ReconcileContext;
 use crate::routing::gather::{tunnel_of_token, with_kubernetes_timeout};
 use crate::state::connector::{ConnectorWatch, WatchScope};
+
+/// The reason why a write has failed.
+pub(crate) enum WriteError {
+    /// Sending the same manifest again does not help.
+    Held(Hold),
+    Failed(ReconcileError),
+}
+
+impl From<ReconcileError> for WriteError {
+    fn from(error: ReconcileError) -> Self {
+        Self::Failed(error)
+    }
+}
+
+impl From<WriteError> for ReconcileError {
+    fn from(error: WriteError) -> Self {
+        match error {
+            WriteError::Held(hold) => Self::fault(hold.to_string()),
+            WriteError::Failed(error) => error,
+        }
+    }
+}
 
 /// A client for one connector's Kubernetes objects.
 pub(crate) struct ConnectorObjects<'w> {
@@ -92,9 +114,9 @@ impl<'w> ConnectorObjects<'w> {
     }
 
     /// Sets or removes the interim token. An apply would remove the usual token, which it lacks.
-    pub(crate) async fn set_interim_token(&self, token: Option<&TunnelToken>) -> Result<(), ReconcileError> {
+    pub(crate) async fn set_interim_token(&self, token: Option<&TunnelToken>) -> Result<(), WriteError> {
         if !self.work.context.sender.lease.may_send() {
-            return Err(ReconcileError::fault("this replica is no longer the leader"));
+            return Err(ReconcileError::fault("this replica is no longer the leader").into());
         }
         let token = token.map(|token| ByteString(token.0.clone().into_bytes()));
         let patch = Patch::Merge(json!({ "data": { key::INTERIM_TOKEN_KEY: token } }));
@@ -114,9 +136,9 @@ impl<'w> ConnectorObjects<'w> {
     }
 
     /// Executes a step against the Kubernetes API.
-    pub(crate) async fn send(&self, step: &Step, token: Option<&TunnelToken>) -> Result<(), ReconcileError> {
+    pub(crate) async fn send(&self, step: &Step, token: Option<&TunnelToken>) -> Result<(), WriteError> {
         if !self.work.context.sender.lease.may_send() {
-            return Err(ReconcileError::fault("this replica is no longer the leader"));
+            return Err(ReconcileError::fault("this replica is no longer the leader").into());
         }
         tracing::info!("{}", step.to_string().trim_end().replace('\n', ";"));
         match step {
@@ -139,7 +161,7 @@ impl<'w> ConnectorObjects<'w> {
                 let params = PatchParams { force: *force, ..PatchParams::apply(FIELD_MANAGER) };
                 self.patch(*target, key, &params, &Patch::Apply(object)).await
             }
-            Step::Remove(removal) => self.delete(removal).await,
+            Step::Remove(removal) => Ok(self.delete(removal).await?),
         }
     }
 
@@ -149,11 +171,18 @@ impl<'w> ConnectorObjects<'w> {
         key: &Key,
         params: &PatchParams,
         patch: &Patch<Value>,
-    ) -> Result<(), ReconcileError> {
+    ) -> Result<(), WriteError> {
         let doing = format!("write the connector's {target}");
         let api = self.api(target);
-        let call = api.patch_metadata(&key.name, params, patch);
-        let answer: PartialObjectMeta<Object> = with_kubernetes_timeout(self.work, &doing, call).await?;
+        let call = async {
+            match api.patch_metadata(&key.name, params, patch).await {
+                Err(kube::Error::Api(status)) if target == Target::Deployment && is_refusal(&status) => {
+                    Ok(Err(WriteError::Held(Hold::Refused(status.message))))
+                }
+                answer => answer.map(Ok),
+            }
+        };
+        let answer: PartialObjectMeta<Object> = with_kubernetes_timeout(self.work, &doing, call).await??;
         let mut state = self.work.context.shared.lock();
         let fresh = state.queue.timings().pause(CONNECTOR_POLL_INTERVAL);
         state.connectors.wrote(
@@ -187,6 +216,13 @@ impl<'w> ConnectorObjects<'w> {
         let client = self.work.context.sender.kubernetes.clone();
         Api::namespaced_with(client, &self.namespace, &connector_resource(target))
     }
+}
+
+/// Returns whether the API server objects to the content of a write. A missing permission has no causes, and a namespace that is
+/// being deleted needs no action.
+fn is_refusal(status: &Status) -> bool {
+    let mut causes = status.details.iter().flat_map(|details| &details.causes);
+    matches!(status.code, 403 | 422) && causes.any(|cause| cause.reason != "NamespaceTerminating")
 }
 
 /// Lists the Deployments in `--namespace`, to find the connector, its owner and STRRL's ingress controller.
