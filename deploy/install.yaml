@@ -472,7 +472,9 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody
+                              can pass some checks, such as that for the WARP app,
+                              so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -1041,7 +1043,9 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody
+                              can pass some checks, such as that for the WARP app,
+                              so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -1639,7 +1643,9 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody
+                              can pass some checks, such as that for the WARP app,
+                              so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -2566,7 +2572,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -3115,7 +3123,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -3671,7 +3681,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -5033,7 +5045,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -5582,7 +5596,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -6149,7 +6165,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -23259,9 +23277,9 @@ spec:
                 x-kubernetes-list-type: atomic
               crons:
                 description: 'Cron triggers in UTC, such as `*/5 * * * *`. They call
-                  the Worker''s `scheduled` handler. An empty list removes all triggers.
-                  Write weekdays as names, such as `MON-FRI`: unlike in a CronJob,
-                  1 is Sunday, 7 is Saturday, and 0 is refused.'
+                  the Worker''s `scheduled` handler. If this has never been set, kflare
+                  leaves the triggers alone. Write weekdays as names, such as `MON-FRI`:
+                  unlike in a CronJob, 1 is Sunday, 7 is Saturday, and 0 is refused.'
                 items:
                   maxLength: 1024
                   pattern: ^ *\S+( +\S+){4} *$
@@ -23494,8 +23512,10 @@ spec:
                 - enabled
                 type: object
               previewsEnabled:
-                description: Whether each version of the Worker is public at a preview
-                  URL on `workers.dev`. If unset, kflare leaves that alone.
+                description: 'Whether each version of the Worker is public at a preview
+                  URL on `workers.dev`. Removing the field closes these URLs, and
+                  so does `workersDev: false` while it is unset. Otherwise kflare
+                  leaves them alone.'
                 type: boolean
               queueConsumers:
                 description: All queues whose messages go to the Worker's `queue`
@@ -23597,8 +23617,8 @@ spec:
                 type: object
               workersDev:
                 description: Whether the Worker is public at its `workers.dev` address.
-                  If unset, kflare leaves that alone. Preview URLs follow `previewsEnabled`,
-                  not this field.
+                  Removing the field closes the address. If it has never been set,
+                  kflare leaves that alone.
                 type: boolean
             required:
             - accountRef
@@ -25312,7 +25332,6 @@ metadata:
     app.kubernetes.io/part-of: kflare
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/component: controller
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups:
     - kflare.dev
@@ -25363,6 +25382,9 @@ rules:
     - workerroutes
     - zonesettings
     verbs:
+    - get
+    - list
+    - watch
     - create
     - delete
     - deletecollection
@@ -25540,7 +25562,7 @@ spec:
           - name: HOST_CHECK_INTERVAL
             value: 5m
           - name: HOST_OWNERSHIP
-            value: shared
+            value: routes
           - name: INGRESS_CLASS
             value: cloudflare-tunnel
           - name: LOG_FORMAT
@@ -25593,3 +25615,214 @@ spec:
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-adoption
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      # An update of an Ingress's status can also change its annotations.
+      - {apiGroups: [networking.k8s.io], apiVersions: ["*"], resources: [ingresses, ingresses/status], operations: [CREATE, UPDATE], scope: Namespaced}
+      - {apiGroups: [gateway.networking.k8s.io], apiVersions: ["*"], resources: [gateways, httproutes], operations: [CREATE, UPDATE], scope: Namespaced}
+  matchConditions:
+    # Nothing else is evaluated for an object without these annotations.
+    - name: adopts
+      expression: |-
+        has(object.metadata.annotations) && ["kflare.dev/adopt-external-dns","kflare.dev/adopt-hosts","kflare.dev/adopt-id","kflare.dev/adoption-policy","kflare.dev/take-from"].exists(key, key in object.metadata.annotations)
+  variables:
+    - name: keys
+      expression: |-
+        ["kflare.dev/adopt-external-dns","kflare.dev/adopt-hosts","kflare.dev/adopt-id","kflare.dev/adoption-policy","kflare.dev/take-from"].filter(key, key in object.metadata.annotations)
+    # This and the next two variables have an entry for the new object and, in an update, one for the old.
+    - name: versions
+      expression: |-
+        oldObject == null ? [dyn(object)] : [dyn(object), dyn(oldObject)]
+    - name: annotations
+      expression: |-
+        variables.versions.map(version, version.metadata.?annotations.orValue({}))
+    # An HTTPRoute with a wildcard or without hostnames gets hosts from the listeners of its parents.
+    - name: hosts
+      expression: |-
+        variables.versions.map(version,
+          version.?spec.?rules.orValue([]).filter(rule, has(rule.host)).map(rule, dyn(rule.host)) +
+          version.?spec.?listeners.orValue([]).map(listener, dyn(listener.?hostname.orValue('*'))) +
+          version.?spec.?hostnames.orValue([]) +
+          (version.?spec.?hostnames.orValue([]).size() == 0 ? version.?spec.?parentRefs.orValue([]).map(parent, dyn([parent])) : []) +
+          (version.?spec.?hostnames.orValue([]).exists(host, host.startsWith('*')) ? version.spec.?parentRefs.orValue([]) : []))
+    - name: addedKeys
+      expression: |-
+        variables.keys.filter(key, oldObject == null || !(key in variables.annotations[1]) || !(key == 'kflare.dev/adopt-hosts'
+          ? sets.contains(variables.annotations[1][key].findAll('[^, \n]+'), variables.annotations[0][key].findAll('[^, \n]+'))
+          : variables.annotations[1][key] == variables.annotations[0][key]))
+  validations:
+    - expression: |-
+        (variables.addedKeys.size() == 0 && variables.hosts[0].all(host, host in variables.hosts[1])) ||
+        authorizer.group('kflare.dev').resource('dnsrecords').namespace(request.namespace).check('create').allowed()
+      reason: Forbidden
+      messageExpression: |-
+        'annotation ' + (variables.addedKeys + variables.keys)[0] + ' lets kflare replace existing DNS records, so ' +
+        (variables.addedKeys.size() > 0 ? 'setting it' : 'adding a host to this ' + request.kind.kind) +
+        ' needs permission to create dnsrecords.kflare.dev in namespace ' + request.namespace +
+        '; remove the annotation, or ask an administrator to apply this change'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-operator
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [CREATE, UPDATE], scope: Namespaced}
+      - {apiGroups: [apps], apiVersions: [v1], resources: [deployments], operations: [CREATE, UPDATE, DELETE], scope: Namespaced}
+  matchConditions:
+    - name: operator
+      expression: |-
+        request.userInfo.username == 'system:serviceaccount:kflare-system:kflare'
+  variables:
+    # The Pod that the values under `cloudflared` describe.
+    - name: configured
+      expression: |-
+        dyn({"metadata": dyn({"annotations": dyn({})}), "spec": dyn({"automountServiceAccountToken": dyn(false), "containers": dyn([dyn({"command": dyn([dyn("cloudflared")]), "image": dyn("cloudflared"), "name": dyn("cloudflared"), "securityContext": dyn({"allowPrivilegeEscalation": dyn(false), "capabilities": dyn({"drop": dyn([dyn("ALL")])}), "readOnlyRootFilesystem": dyn(true)})})]), "securityContext": dyn({"runAsNonRoot": dyn(true), "runAsUser": dyn(65532), "seccompProfile": dyn({"type": dyn("RuntimeDefault")})})})})
+    # The new object and the old one, as far as the request has them.
+    - name: versions
+      expression: |-
+        (object == null ? [] : [dyn(object)]) + (oldObject == null ? [] : [dyn(oldObject)])
+    - name: isSecret
+      expression: request.resource.resource == 'secrets'
+    # No field manager owns a container that a mutating webhook has injected.
+    - name: managedContainers
+      expression: |-
+        variables.versions[0].metadata.?managedFields.orValue([])
+          .map(entry, entry.?fieldsV1[?'f:spec'][?'f:template'][?'f:spec'].orValue({}))
+          .map(pod, pod[?'f:containers'].orValue({}).map(key, key) + pod[?'f:initContainers'].orValue({}).map(key, key))
+          .filter(keys, keys.size() > 0)
+    - name: templates
+      expression: variables.versions.map(version, version.spec.template) + [variables.configured]
+    # For each template, what it runs besides cloudflared.
+    - name: programs
+      expression: |-
+        variables.templates.map(template, template.spec.containers + template.spec.?initContainers.orValue([]))
+          .map(containers, containers.filter(container, container.name in ['cloudflared', 'controlled-cloudflared-connector'] ||
+            variables.managedContainers.size() == 0 ||
+            variables.managedContainers.exists(keys, 'k:{"name":"' + container.name + '"}' in keys)))
+          .map(containers,
+            containers.map(container, container.?image.orValue('').find('^([^@]*/)?[^/:@]*'))
+              .filter(repository, !repository.matches('cloudflared[^/]*$')).map(repository, 'the image ' + repository) +
+            containers.filter(container, container.?command[?0].orValue('') != 'cloudflared')
+              .map(container, 'a command other than cloudflared in container ' + container.name))
+    # For each template, the identities and the data that it gets.
+    - name: access
+      expression: |-
+        variables.templates.map(template, template.spec).map(pod,
+          [pod.?serviceAccountName.orValue('default')].filter(name, name != 'default').map(name, 'the ServiceAccount ' + name) +
+          (pod.?automountServiceAccountToken.orValue(true) ? ['a ServiceAccount token'] : []) +
+          pod.?volumes.orValue([]).map(volume, 'the volume ' + ([volume] + volume.?projected.?sources.orValue([])).map(source,
+            source.filter(kind, kind != 'name').map(kind, ([kind] +
+              ['name', 'secretName', 'claimName', 'driver', 'server', 'path', 'reference', 'audience']
+                .filter(field, source[kind][?field].orValue('') != '').map(field, string(source[kind][field]))).join(' ')
+            ).join(' ')).map(text, text == '' ? 'emptyDir' : text).join(' ')) +
+          (pod.containers + pod.?initContainers.orValue([])).map(container, (
+            container.?env.orValue([]).map(variable, string(variable.?valueFrom.?secretKeyRef.?name.orValue(''))) +
+            container.?envFrom.orValue([]).map(source, string(source.?secretRef.?name.orValue('')))
+          ).filter(name, !(name in ['', 'controlled-cloudflared-token', string(variables.versions[0].metadata.name)]))
+            .map(name, 'the Secret ' + name).join('\n')).join('\n').split('\n').filter(text, text != ''))
+    # For each template, where it exceeds the Pod Security Standard `restricted`.
+    - name: privileges
+      expression: |-
+        variables.templates.map(template, [template.spec].map(pod,
+          ['hostNetwork', 'hostPID', 'hostIPC'].filter(field, pod[?field].orValue(false)) +
+          ['nodeName', 'resourceClaims'].filter(field, field in pod) +
+          [pod.?priorityClassName.orValue('')].filter(name, name.startsWith('system-')).map(name, 'the PriorityClass ' + name) +
+          pod.?securityContext.?sysctls.orValue([]).map(sysctl, 'the sysctl ' + sysctl.name) +
+          template.?metadata.?annotations.orValue({})
+            .filter(key, key.startsWith('container.apparmor.') && template.metadata.annotations[key] == 'unconfined')
+            .map(key, 'no AppArmor profile') +
+          (pod.containers + pod.?initContainers.orValue([])).map(container,
+            [[container.?securityContext.orValue({}), pod.?securityContext.orValue({})]].map(contexts, (
+              (container.?ports.orValue([]).exists(port, has(port.hostPort)) ? ['hostPort'] : []) +
+              (contexts[0].?privileged.orValue(false) ? ['privileged'] : []) +
+              (contexts[0].?allowPrivilegeEscalation.orValue(true) ? ['allowPrivilegeEscalation'] : []) +
+              (contexts[0].?procMount.orValue('Default') != 'Default' ? ['procMount'] : []) +
+              ('ALL' in contexts[0].?capabilities.?drop.orValue([]) ? [] : ['the default capabilities']) +
+              contexts[0].?capabilities.?add.orValue([]).map(name, 'the capability ' + name) +
+              (contexts[0].?runAsNonRoot.or(contexts[1].?runAsNonRoot).orValue(false) &&
+                contexts[0].?runAsUser.or(contexts[1].?runAsUser).orValue(1) != 0 ? [] : ['the root user']) +
+              (contexts[0].?seccompProfile.or(contexts[1].?seccompProfile).?type.orValue('Unconfined') == 'Unconfined' ? ['no seccomp profile'] : []) +
+              (contexts.exists(context, context.?appArmorProfile.?type.orValue('') == 'Unconfined') ? ['no AppArmor profile'] : []) +
+              (contexts.exists(context, context.?windowsOptions.?hostProcess.orValue(false)) ? ['hostProcess'] : []) +
+              contexts.map(context, context.?seLinuxOptions.?type.orValue('')).filter(name, name != '').map(name, 'the SELinux type ' + name)
+            ).join('\n'))[0]).join('\n').split('\n').filter(text, text != ''))[0])
+    - name: added
+      expression: |-
+        [dyn(variables.programs), dyn(variables.access), dyn(variables.privileges)]
+          .map(lists, lists[0].filter(text, !(text in lists[1]) && !(text in lists[lists.size() - 1])).join(', '))
+          .filter(text, text != '').join(', ')
+  validations:
+    # kflare puts a finalizer on a token's Secret, which may have any type.
+    - expression: |-
+        !variables.isSecret || variables.versions[0].?type.orValue('Opaque') == 'Opaque' || (oldObject != null &&
+          variables.versions[0].?data.orValue({}) == variables.versions[1].?data.orValue({}) &&
+          object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({}))
+      reason: Forbidden
+      message: kflare may write only Secrets of the type Opaque
+    - expression: |-
+        variables.isSecret || variables.versions.all(version,
+          (version.metadata.name.endsWith('-cloudflared') && 'kflare.dev/tunnel' in version.metadata.?labels.orValue({})) ||
+          (request.namespace == 'kflare-system' &&
+            version.metadata.?labels[?'strrl.dev/cloudflare-tunnel-ingress-controller'].orValue('') == 'controlled-cloudflared-connector'))
+      reason: Forbidden
+      message: kflare may create, change and delete only the Deployments of its cloudflared
+    - expression: variables.isSecret || object == null || variables.added == ''
+      reason: Forbidden
+      messageExpression: |-
+        'kflare may not give cloudflared ' + variables.added + '; if that is intended, set it in the chart values under cloudflared'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-adoption
+spec:
+  policyName: kflare-adoption
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-operator
+spec:
+  policyName: kflare-operator
+  validationActions: [Deny]

@@ -2,11 +2,9 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  labels:
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
   name: kflare-edit
 rules:
-# Let users with the edit role write these kflare resources; the other kinds are for cluster admins
+# Let the users of this role manage these kflare resources; the other kinds are for cluster admins
 - apiGroups: [kflare.dev]
   resources: [accessservicetokens, accessgroups, accesspolicies, d1databases, emailroutingaddresses, hyperdrives, iplists, kvnamespaces, queues, r2buckets, pagesprojects, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, apitokens, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, emailroutingrules, healthchecks, loadbalancers, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, pagesdomains, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
-  verbs: [create, delete, deletecollection, patch, update]
+  verbs: [get, list, watch, create, delete, deletecollection, patch, update]

@@ -106,7 +106,11 @@ go_release_is_upgraded() {
     field_is '{.spec.names.shortNames[0]}' cfworker crd/workerscripts.kflare.dev || fail "the Go kflare's CRD was not upgraded"
     quietly get -n kflare-system horizontalpodautoscaler/kflare
     field_is '{.metadata.uid} {..containers[0].args}' "$uid [\"run\"]" "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"
-    holds "a release of the Go kflare keeps its Deployment, its autoscaler and its other kinds"
+    # The second upgrade no longer finds the Go kflare's container.
+    helm_does upgrade "${release[@]}"
+    field_is '{.metadata.labels.rbac\.authorization\.k8s\.io/aggregate-to-edit}' true clusterrole/kflare-edit ||
+        fail "the built-in edit role has lost kflare's kinds"
+    holds "a release of the Go kflare keeps its Deployment, its autoscaler, its other kinds and the rights of edit"
 }
 
 may() { [ "$(k auth can-i --as "system:serviceaccount:$1" "${@:2}")" = yes ]; } # NAMESPACE:ACCOUNT VERB RESOURCE...

@@ -292,6 +292,53 @@ class Defaults(unittest.TestCase):
         self.assertEqual(added, needed)
 
 
+class Users(unittest.TestCase):
+    @staticmethod
+    def aggregated(objects: list[Object]) -> dict[str, list[str]]:
+        """The built-in roles that each ClusterRole for users extends."""
+        prefix = "rbac.authorization.k8s.io/aggregate-to-"
+        roles = {item["metadata"]["name"][-4:]: item["metadata"].get("labels", {}) for item in objects if item["kind"] == "ClusterRole"}
+        return {name: [key.removeprefix(prefix) for key in roles[name] if key.startswith(prefix)] for name in roles.keys() & {"view", "edit"}}
+
+    def test_the_built_in_roles_only_read_unless_asked(self) -> None:
+        read = {"view": ["view"], "edit": []}
+        cases: dict[str, object] = {"auto": read, "null": read, "read": read, "true": {"view": ["view"], "edit": ["edit"]}, "false": {}}
+        for value, expected in cases.items():
+            self.assertEqual(self.aggregated(quick("--set", f"rbac.aggregateToDefaultRoles={value}").all), expected, value)
+        for paths in (["kustomize/operator.yaml"], ["rbac/view.yaml", "rbac/edit.yaml"]):
+            self.assertEqual(self.aggregated(parse("---\n".join((CHART.parents[1] / path).read_text() for path in paths))), read)
+
+    def test_hosts_belong_to_routes_except_in_a_release_of_strrl(self) -> None:
+        for origin, default in (((), "routes"), (FROM_STRRL, "shared")):
+            for value in ("auto", "routes", "shared", "namespace"):
+                release = quick(*values("tunnel"), *origin, "--set", f"hostOwnership={value}")
+                self.assertEqual(release.env["HOST_OWNERSHIP"], default if value == "auto" else value)
+
+    def test_the_policies_belong_to_the_roles_and_follow_the_release(self) -> None:
+        self.assertEqual([name for name in quick("--set", "rbac.create=false").objects if "Admission" in name], [])
+        release = quick("--set", "serviceAccount.name=other,watchNamespaces={a,b}")
+        (condition,) = release.objects["ValidatingAdmissionPolicy/edge-kflare-operator"]["spec"]["matchConditions"]
+        self.assertIn("'system:serviceaccount:ops:other'", condition["expression"])
+        adoption, operator = (binding["spec"] for binding in release.of_kind("ValidatingAdmissionPolicyBinding"))
+        self.assertEqual(adoption["matchResources"]["namespaceSelector"]["matchExpressions"][0]["values"], ["a", "b"])
+        self.assertEqual(operator, {"policyName": "edge-kflare-operator", "validationActions": ["Deny"]})
+
+    def test_the_policy_has_every_annotation_that_adopts(self) -> None:
+        source = "".join(path.read_text() for path in (HERE.parents[1] / "crates/kinds/src/names").glob("*.rs"))
+        names = dict(re.findall(r'const (\w+): &str = "(kflare\.dev/(?:adopt|take-)[\w-]+)"', source))
+        # kflare sets this one itself, and not on a route.
+        del names["ADOPTED"]
+        policy = quick().objects["ValidatingAdmissionPolicy/edge-kflare-adoption"]["spec"]
+        for part in (policy["matchConditions"][0], policy["variables"][0]):
+            self.assertEqual(set(re.findall(r'"(kflare\.dev/[\w-]+)"', part["expression"])), set(names.values()))
+        # The annotations that a tenant's route loses must be among them, and none may have a second spelling.
+        tenants = (HERE.parents[1] / "crates/plan/src/routing/index/tenants.rs").read_text()
+        (ignored,) = re.findall(r"(?s)const ADOPTING: .*? = \[(.*?)\];", tenants)
+        (also_of_strrl,) = re.findall(r"(?s)const STRRL_ANNOTATIONS: .*? = &\[(.*?)\];", source)
+        self.assertLessEqual(set(re.findall(r"\w+", ignored)), names.keys())
+        self.assertEqual(names.keys() & re.findall(r"\w+", also_of_strrl), set())
+
+
 class Account(unittest.TestCase):
     CREATE = ("--set", "cloudflareAccount.create=true")
 

@@ -29,7 +29,7 @@ const endMax = 10 * time.Second
 
 // The controllers that tests rely on. All others would only cost time.
 const controllers = "namespace-controller,garbage-collector-controller,serviceaccount-controller," +
-	"serviceaccount-token-controller,deployment-controller,replicaset-controller"
+	"serviceaccount-token-controller,deployment-controller,replicaset-controller,clusterrole-aggregation-controller"
 
 // The components that run as child processes.
 const (
@@ -125,6 +125,8 @@ func (c *cluster) apiServerFlags() []string {
 		"--service-cluster-ip-range=10.0.0.0/24",
 		"--token-auth-file=" + f.tokens,
 		"--authorization-mode=RBAC",
+		// As in most clusters, so that only admission policies refuse a privileged Pod.
+		"--allow-privileged=true",
 		"--service-account-issuer=https://kubernetes.default.svc",
 		"--service-account-key-file=" + f.serviceAccountKey,
 		"--service-account-signing-key-file=" + f.serviceAccountKey,

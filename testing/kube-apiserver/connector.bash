@@ -71,6 +71,7 @@ connector_settles_under_admission() {
   "volumeMounts": [{"name": "origin-ca", "mountPath": "/etc/origin-ca", "readOnly": true}]
 }
 FILE
+    apply_policies --set-json "cloudflared=$(<"$scratch/admitted.json")"
     create_tenant admitted
     start_webhook
     add_tunnel

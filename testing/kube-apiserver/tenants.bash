@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Tries each row of the table in SECURITY.md as a tenant, after the quick start and the one command of docs/shared-clusters.md.
+# Tries each row of the tenants' table in SECURITY.md, after the quick start and the one command of docs/shared-clusters.md.
 # Sourced by .ci/kube-apiserver.
 # shellcheck disable=SC2154 # The caller sets scratch.
 
@@ -28,6 +28,11 @@ services_of() {
 leads_to() { services_of "$1" | grep -F -- "$2"; } # HOST TEXT
 has_no_rule_at() { ! leads_to "$1" ".$TENANT.svc." >/dev/null || fail "the tenant has a rule for $1"; }
 
+read_table() { sed -n "/^| $1/,/^\$/p" SECURITY.md | tail -n +3 | grep . >"$scratch/table"; } # HEADING
+every_row_was_tried() {
+    local untried
+    if untried=$(grep -vFf "$scratch/tried" "$scratch/table"); then fail "add a test for these rows of SECURITY.md: $untried"; fi
+}
 # row TEXT: the row of the table that begins with this text holds.
 row() {
     grep -qF "| $1" "$scratch/table" || fail "SECURITY.md has no row: $1"
@@ -43,19 +48,17 @@ preview_shows_the_restricted_account() {
 }
 
 separate_tenants() {
-    local role
-    sed -n '/^| A tenant tries to/,/^$/p' SECURITY.md | tail -n +3 | grep . >"$scratch/table"
+    read_table 'A tenant tries to'
     quietly create service clusterip blog --tcp 80
     run_quick_start
     preview_shows_the_restricted_account
     echo 'trustedNamespaces: [default]' >>"$scratch/kflare-values.yaml"
     VALUES=kflare-values.yaml with_kubelet follow docs/shared-clusters.md '^# ' '^Every other namespace'
     quietly create namespace "$TENANT"
-    # This control plane does not aggregate roles, so the tenant gets the parts of `edit`.
-    for role in $(for part in edit view; do k get clusterroles -l "rbac.authorization.k8s.io/aggregate-to-$part" -o name; done | sort -u); do
-        quietly create rolebinding "${role#*/}" -n "$TENANT" --clusterrole "${role#*/}" --user "$TENANT"
-    done
-    eventually "the tenant may edit its namespace" k auth can-i --as "$TENANT" -n "$TENANT" create zones.kflare.dev
+    quietly create rolebinding edit -n "$TENANT" --clusterrole edit --user "$TENANT"
+    quietly create rolebinding kflare -n "$TENANT" --clusterrole kflare-edit --user "$TENANT"
+    eventually "the tenant may write kflare's kinds" k auth can-i --as "$TENANT" -n "$TENANT" create zones.kflare.dev
+    eventually "the tenant may edit its namespace" k auth can-i --as "$TENANT" -n "$TENANT" create services
     as_tenant create service clusterip web --tcp 80
     ready accessapplication/blog
 }
@@ -64,7 +67,7 @@ tenant_publishes_its_own_service() {
     route own 'own.example.com/*=web:80'
     eventually "the tenant's host is served" leads_to own.example.com "web.$TENANT.svc."
     eventually "the tenant's host has a record" has_record own.example.com
-    row "Publish its own Service"
+    holds "the tenant publishes its own Service"
 }
 
 tenant_cannot_use_the_account() {
@@ -73,7 +76,6 @@ tenant_cannot_use_the_account() {
     resource KVNamespace data "$account, title: data" | as_tenant apply -f -
     is_refused zone/zone NamespaceNotAllowed
     is_refused kvnamespace/data AccountNotAllowed
-    row "Use the CloudflareAccount"
 
     resource Tunnel default "$account, name: production" "$adopt" | as_tenant apply -f -
     resource Tunnel own "$account, name: own, cloudflared: {managed: true}" | as_tenant apply -f -
@@ -81,11 +83,10 @@ tenant_cannot_use_the_account() {
     is_refused tunnel/own NamespaceNotAllowed
     tunnels=$(k get secrets,deployments -n "$TENANT" -o name)
     [ -z "$tunnels" ] || fail "the tenant got $tunnels"
-    row "Adopt the default tunnel"
 
     resource APIToken dns "$account, zones: [{name: example.com, permissions: [DNS Write]}]" | as_tenant apply -f -
     is_refused apitoken/dns AccountNotAllowed
-    row "Get an APIToken"
+    row "Use the CloudflareAccount"
 }
 
 tenant_gets_no_foreign_host() {
@@ -104,14 +105,13 @@ tenant_gets_no_foreign_host() {
         eventually "the tenant is refused $host.example.com" has_warning "$host" HostNotAllowed
         has_no_rule_at "$host.example.com"
     done
-    row "Add a path to another namespace's host"
 
     for host in blog shop mail; do
         resource AccessApplication "$host" "$account, domain: $host.example.com/admin" | as_tenant apply -f -
         is_refused "accessapplication/$host" HostNotAllowed
     done
     ! cloudflare_has example.com/admin >/dev/null || fail "the tenant has an application"
-    row "Put an Access application"
+    row "Put a route or a login"
 }
 
 tenant_reaches_no_foreign_service() {
@@ -132,7 +132,7 @@ tenant_replaces_no_record() {
     eventually "the adoption has no effect" has_warning old AnnotationNotEnforced
     eventually "the record is in the way" has_warning old DNSRecordConflict
     cloudflare_has 192.0.2.99 >/dev/null || fail "the tenant has replaced the record"
-    row "Replace a DNS record"
+    row "Adopt a DNS record"
 }
 
 tenant_breaks_no_tunnel() {
@@ -154,11 +154,10 @@ tenant_breaks_no_tunnel() {
     fi
     quietly patch configmap origin-ca -n kflare-system --patch '{"data": {"ca.pem": "certificate"}}'
     eventually "the added key is used" cloudflare_has /etc/origin-ca/ca.pem
-    row "Make cloudflared reject"
+    holds "a missing CA file costs only the tenant's own route"
 }
 
 security_table_holds() {
-    local untried
     separate_tenants
     tenant_publishes_its_own_service
     tenant_cannot_use_the_account
@@ -166,5 +165,5 @@ security_table_holds() {
     tenant_reaches_no_foreign_service
     tenant_replaces_no_record
     tenant_breaks_no_tunnel
-    if untried=$(grep -vFf "$scratch/tried" "$scratch/table"); then fail "add a test for these rows of SECURITY.md: $untried"; fi
+    every_row_was_tried
 }

@@ -58,9 +58,11 @@ clusterDomain: cluster.local
 # hosts, and may not use the account of `cloudflareAccount.create`. Implies `hostOwnership=namespace`. Empty means no tenants.
 # @schema namespaces
 trustedNamespaces: []
-# -- `namespace` gives each host to one namespace. `shared` lets any namespace add paths.
-# @schema {"enum": ["shared", "namespace"]}
-hostOwnership: shared
+# -- [Who may use a host](../host-ownership.md). `routes` refuses an Ingress's new path on a host of another namespace's route.
+# `namespace` gives each host to one namespace, for all kinds. `shared` lets any namespace add paths. `auto` is `routes`, except for a
+# release of STRRL's chart, which keeps `shared`.
+# @schema {"enum": ["auto", "routes", "shared", "namespace"]}
+hostOwnership: auto
 # -- Serve only hosts in these domains. Empty means all.
 domainFilters: []
 
@@ -208,7 +210,7 @@ crds:
   keep: true
 
 rbac:
-  # -- Create the roles and bindings.
+  # -- Create the roles, their bindings and the two [admission policies](../install.md#admission-policies).
   create: true
   # -- With `watchNamespaces`, grant access through a Role in each of them instead of cluster-wide.
   namespaced: true
@@ -216,8 +218,11 @@ rbac:
   # release's. `auto` is true, unless the release ran a Go kflare that had such a limit.
   # @schema {"enum": ["auto", true, false]}
   clusterWideSecrets: auto
-  # -- Extend the built-in `view` and `edit` roles to kflare's kinds. `edit` cannot write CloudflareAccounts.
-  aggregateToDefaultRoles: true
+  # -- With `read`, the built-in `view`, `edit` and `admin` roles can read kflare's kinds, and you bind the ClusterRole `<name>-edit` to
+  # those who may write them. `true` adds that role to `edit` and `admin`. `false` creates neither role. `auto` is `read`, except for
+  # a release of the Go kflare, which keeps `true`. Argo CD and `helm template` cannot recognize such a release.
+  # @schema {"enum": ["auto", "read", true, false]}
+  aggregateToDefaultRoles: auto
 
 serviceAccount:
   # -- Create the ServiceAccount.

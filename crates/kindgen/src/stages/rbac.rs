@@ -1,9 +1,9 @@
 //! Generates the RBAC manifests: the operator's ServiceAccount and roles, with a comment that explains each rule, and
-//! ClusterRoles that aggregate into the built-in `view` and `edit` roles.
+//! ClusterRoles for users: one that extends the built-in `view` role, and one for writing, which an administrator binds.
 
 use std::fmt::Write as _;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::{File, origin_of_all};
 use crate::project::Project;
@@ -16,10 +16,15 @@ pub(super) fn files(project: &Project) -> Vec<File> {
     let head = format!("# {}\n", origin_of_all());
     let file = |path: &str, text: String| File { path: format!("deploy/{path}"), text: head.clone() + &text };
     let name = &project.manager.name;
+    let labels = json!({ format!("{RBAC}/aggregate-to-view"): "true" });
+    let (view, edit) = (
+        json!({ "name": format!("{name}-view"), "labels": labels }),
+        json!({ "name": format!("{name}-edit") }),
+    );
     vec![
         file("rbac/manager.yaml", account(project, name, &manager_rules(project))),
-        file("rbac/view.yaml", aggregated(project, "view", view_rules(project))),
-        file("rbac/edit.yaml", aggregated(project, "edit", edit_rules(project))),
+        file("rbac/view.yaml", role("ClusterRole", view, &view_rules(project))),
+        file("rbac/edit.yaml", role("ClusterRole", edit, &edit_rules(project))),
         file("ingress/rbac.yaml", account(project, &format!("{name}-ingress"), &ingress_rules(project))),
     ]
 }
@@ -132,9 +137,9 @@ pub(super) fn view_rules(project: &Project) -> Vec<AccessRule> {
 // An account says which token is used for what: only administrators of the cluster write it.
 pub(super) fn edit_rules(project: &Project) -> Vec<AccessRule> {
     let why =
-        "Let users with the edit role write these kflare resources; the other kinds are for cluster admins"
+        "Let the users of this role manage these kflare resources; the other kinds are for cluster admins"
             .to_owned();
-    let verbs = ["create", "delete", "deletecollection", "patch", "update"];
+    let verbs = ["get", "list", "watch", "create", "delete", "deletecollection", "patch", "update"];
     vec![access(
         project,
         why,
@@ -152,12 +157,6 @@ fn access(project: &Project, why: String, which: fn(&Table) -> bool, verbs: &[&s
         verbs: verbs.iter().map(|verb| (*verb).to_owned()).collect(),
         alone: Alone::No,
     }
-}
-
-fn aggregated(project: &Project, to: &str, rules: Vec<AccessRule>) -> String {
-    let mut labels = Map::new();
-    labels.insert(format!("{RBAC}/aggregate-to-{to}"), json!("true"));
-    role("ClusterRole", json!({ "name": format!("{}-{to}", project.manager.name), "labels": labels }), &rules)
 }
 
 fn plurals(project: &Project, which: fn(&Table) -> bool) -> Vec<String> {

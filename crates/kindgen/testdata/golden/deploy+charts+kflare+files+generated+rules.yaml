@@ -44,7 +44,7 @@ view:
   resources: [shelves, redwidgets]
   verbs: [get, list, watch]
 edit:
-# Let users with the edit role write these kflare resources; the other kinds are for cluster admins
+# Let the users of this role manage these kflare resources; the other kinds are for cluster admins
 - apiGroups: [toys.example]
   resources: [redwidgets]
-  verbs: [create, delete, deletecollection, patch, update]
+  verbs: [get, list, watch, create, delete, deletecollection, patch, update]

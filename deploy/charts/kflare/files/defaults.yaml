@@ -23,7 +23,7 @@ requireAccess: false
 dnsCommentTemplate: auto
 clusterDomain: cluster.local
 trustedNamespaces: []
-hostOwnership: shared
+hostOwnership: auto
 domainFilters: []
 ownerID: ""
 registryZone: ""
@@ -73,7 +73,7 @@ rbac:
   create: true
   namespaced: true
   clusterWideSecrets: auto
-  aggregateToDefaultRoles: true
+  aggregateToDefaultRoles: auto
 serviceAccount:
   create: true
   name: ""

@@ -140,6 +140,9 @@ has, and only the other value gets a warning.
 {{- include "kflare.ifAuto" (list $v.metrics "port" (ternary 9090 8080 $strrl)) -}}
 {{- include "kflare.ifAuto" (list $v.metrics.service "port" (ternary $v.metrics.port 8080 $strrl)) -}}
 {{- include "kflare.ifAuto" (list $v.cloudflared "productionDefaults" (not $strrl)) -}}
+{{- include "kflare.ifAuto" (list $v "hostOwnership" (ternary "shared" "routes" $strrl)) -}}
+{{- $wasGo := and (not (empty $v.resolved.previousImage)) (not $strrl) -}}
+{{- include "kflare.ifAuto" (list $v.rbac "aggregateToDefaultRoles" (ternary true "read" $wasGo)) -}}
 {{- $program := ternary "cloudflare-tunnel-ingress-controller" "kflare" $strrl -}}
 {{- include "kflare.ifAuto" (list $v "dnsCommentTemplate" (print "managed by " $program ", tunnel [{{.TunnelName}}]")) -}}
 {{- include "kflare.resolveReplicaCount" . -}}
@@ -147,7 +150,7 @@ has, and only the other value gets a warning.
 {{- include "kflare.ifAuto" (list $v.cloudflared.pdb "enabled" (and $v.cloudflared.productionDefaults $several)) -}}
 {{- /* An autoscaler that has scaled the Deployment owns its replicas field, so applying replicaCount would conflict. */ -}}
 {{- $autoscaler := dict -}}
-{{- if and $v.resolved.previousImage (not $strrl) -}}
+{{- if $wasGo -}}
   {{- $autoscaler = lookup "autoscaling/v2" "HorizontalPodAutoscaler" .Release.Namespace (include "kflare.fullname" .) -}}
 {{- end -}}
 {{- $owner := dig "metadata" "annotations" "meta.helm.sh/release-name" "" $autoscaler -}}

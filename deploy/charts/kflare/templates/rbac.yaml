@@ -46,7 +46,9 @@ metadata:
   name: {{ $name }}-{{ . }}
   labels:
     {{- include "kflare.labels" $ | nindent 4 }}
+    {{- if or (eq . "view") (ne (toString $v.rbac.aggregateToDefaultRoles) "read") }}
     rbac.authorization.k8s.io/aggregate-to-{{ . }}: "true"
+    {{- end }}
 rules:
   {{- index ($.Files.Get "files/generated/rules.yaml" | fromYaml) . | toYaml | nindent 2 }}
 {{- end }}
