@@ -1,6 +1,7 @@
 //! Simulates Cloudflare Access: finds the application that decides a request, and who its policies admit.
 //!
-//! The policies are evaluated for strangers, whose address, network and device no rule names. They come from each country, and
+//! The policies are evaluated for strangers, whose address and network no rule names. They come from each country, with or
+//! without the free WARP app, which passes a posture check (docs, `posture-checks/client-checks/require-warp`). They
 //! either do not log in, or sign up with a login method and a mail provider that are open to anybody.
 
 use std::collections::BTreeSet;
@@ -138,16 +139,19 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     };
     let (countries, mut domains) = (named("geo", "country_code"), named("email_domain", "domain"));
     domains.retain(|domain| domain.is_empty() || MAIL_DOMAINS.contains(domain));
-    let mut anonymous = countries.iter().map(|country| Visitor::new(&groups, country, None));
+    let devices = Vec::from_iter(
+        countries.iter().flat_map(|country| [false, true].map(|has_warp| Device { country, has_warp })),
+    );
+    let mut anonymous = devices.iter().map(|device| Visitor::new(&groups, *device, None));
     if let Some(decision) = anonymous.find_map(|visitor| decision(&visitor, ["bypass", "non_identity"])) {
         return (Entry::Public, decision != "bypass");
     }
     let providers = open_providers(cloudflare, application);
     let accounts =
         providers.iter().flat_map(|provider| domains.iter().map(move |domain| Account { provider, domain }));
-    let mut strangers = accounts.flat_map(|account| countries.iter().map(move |country| (country, account)));
-    let is_admitted = |(country, account): (&&str, Account<'_>)| {
-        decision(&Visitor::new(&groups, country, Some(account)), ["allow", "deny"]) == Some("allow")
+    let mut strangers = accounts.flat_map(|account| devices.iter().map(move |device| (*device, account)));
+    let is_admitted = |(device, account): (Device<'_>, Account<'_>)| {
+        decision(&Visitor::new(&groups, device, Some(account)), ["allow", "deny"]) == Some("allow")
     };
     let entry = if strangers.any(is_admitted) {
         Entry::Anybody
@@ -192,19 +196,26 @@ struct Account<'a> {
     domain: &'a str,
 }
 
+/// What a stranger's requests come from.
+#[derive(Clone, Copy)]
+struct Device<'a> {
+    country: &'a str,
+    has_warp: bool,
+}
+
 /// A stranger.
 struct Visitor<'a> {
     /// The IDs of the groups that the visitor is in.
     groups: BTreeSet<&'a str>,
-    country: &'a str,
+    device: Device<'a>,
     account: Option<Account<'a>>,
 }
 
 impl<'a> Visitor<'a> {
     /// Finds the visitor's groups. Each round adds one level of nesting, so no chain needs more rounds than there are
     /// groups. No source covers groups that include each other. Here, such a circle adds no member.
-    fn new(groups: &'a [CloudObject], country: &'a str, account: Option<Account<'a>>) -> Self {
-        let mut visitor = Self { groups: BTreeSet::new(), country, account };
+    fn new(groups: &'a [CloudObject], device: Device<'a>, account: Option<Account<'a>>) -> Self {
+        let mut visitor = Self { groups: BTreeSet::new(), device, account };
         for _ in groups {
             let matching = groups.iter().filter(|group| visitor.matches(&group.json));
             let ids: BTreeSet<&str> = matching.map(|group| group.id.as_str()).collect();
@@ -228,7 +239,8 @@ impl<'a> Visitor<'a> {
     fn meets(&self, rule: &Value) -> bool {
         rule["everyone"].is_object()
             || self.groups.contains(text(&rule["group"], "id"))
-            || rule["geo"]["country_code"] == self.country
+            || rule["geo"]["country_code"] == self.device.country
+            || self.device.has_warp && rule["device_posture"].is_object()
             || rule["ip"]["ip"] == "0.0.0.0/0"
             || self.account.is_some_and(|Account { provider, domain }| {
                 rule["login_method"]["id"] == provider || rule["email_domain"]["domain"] == domain

@@ -150,6 +150,9 @@ fn allowed<'p>(policy: &'p Policy, logged_in: &mut LoggedIn<'p>) -> Admission {
                 (Some(domain), _) if matched == Matched::Part => {
                     format!("admits anybody with an address at {domain}")
                 }
+                _ if matched == Matched::Part && policy.rules.checks_device() => {
+                    format!("admits anybody with {needed} if the free WARP app passes its posture check")
+                }
                 (_, Some(group)) => format!("admits anybody with {needed} through {GROUP_KIND} {group}"),
                 (_, None) => format!("admits anybody with {needed}"),
             };
@@ -165,10 +168,15 @@ fn without_login<'p>(policy: &'p Policy, matched: Matched, inside: &mut Stranger
     let (entry, access, effect) = match (policy.decision == Decision::Bypass, matched) {
         (_, Matched::Unknown) => return Admission::unknown(policy),
         (false, Matched::Nobody) if inside.matched_by(&policy.rules) >= Matched::Part => {
-            (Entry::Login, Access::Partial, "admits some addresses or devices without a login")
+            (Entry::Login, Access::Partial, "admits some addresses without a login")
         }
         (false, Matched::Nobody) => return Admission::closed(Entry::Login),
         (true, Matched::Nobody) => (Entry::Login, Access::Partial, "lets some visitors bypass Access"),
+        (_, Matched::Part) if policy.rules.checks_device() => (
+            Entry::Public,
+            Access::Partial,
+            "admits everyone without a login if the free WARP app passes its posture check",
+        ),
         (true, _) if policy.rules.has_exceptions() => {
             (Entry::Public, Access::Partial, "lets most visitors bypass Access")
         }

@@ -1,6 +1,7 @@
 //! Decides whether the rules of a policy or a group match a stranger: somebody whom no rule names.
 //!
-//! A rule names nobody if anybody can meet it: by signing up with a login method or a mail provider, or by being in a country.
+//! A rule names nobody if anybody can meet it: by signing up with a login method or a mail provider, by being in a country, or
+//! by installing an app.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -91,7 +92,9 @@ enum Selector {
     MailProvider(&'static str),
     /// The way in which a user has logged in, such as with a second factor, or their risk score.
     Assurance,
-    /// It names networks or devices. A stranger is in none, but a request can come from one without any credential.
+    /// A posture check. kflare cannot read its type, and the free WARP app passes the most common one.
+    Device,
+    /// It names networks. A stranger is in none, but a request can come from one without any credential.
     Address,
     /// It names people or credentials, and so matches no stranger.
     Named,
@@ -108,12 +111,9 @@ impl Selector {
             Self::Group(Reference::read(group, "groupRef", namespace))
         } else if rule.get("geo").is_some() || as_text(&rule["ip"]["ip"]).ends_with("/0") {
             Self::Place
-        } else if rule
-            .get("ip")
-            .or(field("ipList", "ip_list"))
-            .or(field("devicePosture", "device_posture"))
-            .is_some()
-        {
+        } else if field("devicePosture", "device_posture").is_some() {
+            Self::Device
+        } else if rule.get("ip").or(field("ipList", "ip_list")).is_some() {
             Self::Address
         } else if field("authMethod", "auth_method").or(field("userRiskScore", "user_risk_score")).is_some() {
             Self::Assurance
@@ -151,7 +151,7 @@ pub(super) enum Matched {
     Nobody,
     /// The rules refer to a group or a provider that is not known.
     Unknown,
-    /// Those in a country, or with an address at a mail provider.
+    /// Those in a country, with an address at a mail provider, or with an app.
     Part,
     All,
 }
@@ -177,7 +177,7 @@ enum GroupStep<'r> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Named {
     Never,
-    /// Some of them use a network or a device that a rule names.
+    /// Some of them use a network that a rule names.
     ByAddress,
     /// They are all visitors, so some of them meet any one rule.
     Always,
@@ -234,6 +234,11 @@ impl Rules {
             || self.include.iter().any(|selector| !matches!(selector, Selector::Address | Selector::Named))
     }
 
+    /// Whether it includes or requires a posture check.
+    pub(super) fn checks_device(&self) -> bool {
+        self.include.contains(&Selector::Device) || self.require.contains(&Selector::Device)
+    }
+
     /// Returns the first public mail provider that it includes.
     pub(super) fn mail_provider(&self) -> Option<&'static str> {
         self.include.iter().find_map(|selector| match selector {
@@ -248,7 +253,7 @@ impl<'r> Strangers<'r> {
         Self { method, named: Named::Never, lookup, groups: BTreeMap::new(), unmeetable: BTreeMap::new() }
     }
 
-    /// Those who have not logged in, but may use a network or a device that a rule names.
+    /// Those who have not logged in, but may use a network that a rule names.
     pub(super) fn inside(lookup: &'r dyn Lookup) -> Self {
         Self { named: Named::ByAddress, ..Self::new(None, lookup) }
     }
@@ -324,7 +329,7 @@ impl<'r> Strangers<'r> {
             (Selector::Everyone, _) => Matched::All,
             (Selector::Group(group), _) => self.groups.get(group).copied().unwrap_or(Matched::Unknown),
             _ if self.named == Named::Always => Matched::Part,
-            (Selector::Place, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
+            (Selector::Place | Selector::Device, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
             (Selector::Address, _) if self.named == Named::ByAddress => Matched::Part,
             // A one-time PIN has no second factor.
             (Selector::Assurance, Some(own)) if own != LoginMethod::PIN => Matched::Part,
