@@ -429,7 +429,7 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -974,7 +974,7 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -1547,7 +1547,7 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.

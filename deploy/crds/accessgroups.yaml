@@ -263,7 +263,7 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -803,7 +803,7 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -1349,7 +1349,7 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.

@@ -306,7 +306,7 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -846,7 +846,7 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -1403,7 +1403,7 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can pass some checks, such as that for the WARP app, so name your users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.

@@ -260,7 +260,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               crons:
-                description: "Cron triggers in UTC, such as `*/5 * * * *`. They call the Worker's `scheduled` handler. An empty list removes all triggers. Write weekdays as names, such as `MON-FRI`: unlike in a CronJob, 1 is Sunday, 7 is Saturday, and 0 is refused."
+                description: "Cron triggers in UTC, such as `*/5 * * * *`. They call the Worker's `scheduled` handler. If this has never been set, kflare leaves the triggers alone. Write weekdays as names, such as `MON-FRI`: unlike in a CronJob, 1 is Sunday, 7 is Saturday, and 0 is refused."
                 items:
                   maxLength: 1024
                   pattern: "^ *\\S+( +\\S+){4} *$"
@@ -464,7 +464,7 @@ spec:
                 - enabled
                 type: object
               previewsEnabled:
-                description: Whether each version of the Worker is public at a preview URL on `workers.dev`. If unset, kflare leaves that alone.
+                description: "Whether each version of the Worker is public at a preview URL on `workers.dev`. Removing the field closes these URLs, and so does `workersDev: false` while it is unset. Otherwise kflare leaves them alone."
                 type: boolean
               queueConsumers:
                 description: All queues whose messages go to the Worker's `queue` handler. If this has never been set, kflare leaves the Worker's consumers alone. A setting that an entry omits keeps its value.
@@ -557,7 +557,7 @@ spec:
                 - name
                 type: object
               workersDev:
-                description: Whether the Worker is public at its `workers.dev` address. If unset, kflare leaves that alone. Preview URLs follow `previewsEnabled`, not this field.
+                description: Whether the Worker is public at its `workers.dev` address. Removing the field closes the address. If it has never been set, kflare leaves that alone.
                 type: boolean
             required:
             - accountRef

@@ -203,6 +203,8 @@ pub struct OwnCall {
     /// Whether the first change from `initial` is a POST.
     #[serde(default)]
     pub first_by_post: bool,
+    /// A boolean spec field whose `false` clears this field too, while it is unset.
+    pub off_with: Option<String>,
     /// Set if the field is read from the same path.
     pub read: Option<OwnRead>,
     /// Set if the write is asynchronous.

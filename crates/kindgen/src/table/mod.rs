@@ -293,6 +293,9 @@ pub struct Reference {
     /// Whether the target's deletion also waits for the objects in Cloudflare that have its ID.
     #[serde(default)]
     pub guards_target: bool,
+    /// Whether the other edits of an existing object apply while the reference is unresolved.
+    #[serde(default)]
+    pub keeps_last_id: bool,
     /// The target's spec field that admits other namespaces. Without it, the reference cannot leave its namespace.
     pub grants: Option<String>,
     /// A spec field that gives the name of the Cloudflare object instead.

@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: None,
+        keeps_last_id: false,
         immutable: true,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
@@ -180,6 +181,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "[]",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: Some(Paging::Cursor(500)),
                     at: "",

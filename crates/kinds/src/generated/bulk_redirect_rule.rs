@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: None,
+        keeps_last_id: false,
         immutable: true,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,

@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: None,
+        keeps_last_id: false,
         immutable: true,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
@@ -216,6 +217,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "false",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: None,
                     at: "/enabled",
@@ -254,6 +256,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "[]",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: None,
                     at: "/rules",
@@ -309,6 +312,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "[{\"abortMultipartUploadsTransition\":{\"condition\":{\"maxAge\":604800,\"type\":\"Age\"}},\"conditions\":{\"prefix\":\"\"},\"enabled\":true,\"id\":\"Default Multipart Abort Rule\"}]",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: None,
                     at: "/rules",

@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: Some("tunnelRef"),
+        keeps_last_id: false,
         immutable: false,
         not_found: Reason::TunnelNotFound,
         not_ready: Reason::TunnelNotReady,

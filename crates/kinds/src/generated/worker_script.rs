@@ -26,6 +26,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: true,
             not_found: Reason::AccountNotFound,
             not_ready: Reason::AccountNotReady,
@@ -43,6 +44,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::KVNamespaceNotFound,
             not_ready: Reason::KVNamespaceNotReady,
@@ -60,6 +62,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::R2BucketNotFound,
             not_ready: Reason::R2BucketNotReady,
@@ -77,6 +80,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::HyperdriveNotFound,
             not_ready: Reason::HyperdriveNotReady,
@@ -94,6 +98,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::D1DatabaseNotFound,
             not_ready: Reason::D1DatabaseNotReady,
@@ -111,6 +116,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::QueueNotFound,
             not_ready: Reason::QueueNotReady,
@@ -128,6 +134,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::QueueNotFound,
             not_ready: Reason::QueueNotReady,
@@ -145,6 +152,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            keeps_last_id: false,
             immutable: false,
             not_found: Reason::QueueNotFound,
             not_ready: Reason::QueueNotReady,
@@ -457,7 +465,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "crons",
             wire: "/schedules",
-            unset: WhenUnset::Kept,
+            unset: WhenUnset::Unmanaged { clear: "[]" },
             initial: None,
             immutable: false,
             own_call: Some(OwnCall {
@@ -472,6 +480,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "[]",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: None,
                     at: "/schedules",
@@ -514,6 +523,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "[]",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: Some(Paging::Pages(100)),
                     at: "",
@@ -537,7 +547,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "workersDev",
             wire: "/workers_dev",
-            unset: WhenUnset::Kept,
+            unset: WhenUnset::Unmanaged { clear: "false" },
             initial: None,
             immutable: false,
             own_call: Some(OwnCall {
@@ -552,6 +562,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "false",
                 first_by_post: false,
+                off_with: None,
                 read: Some(OwnRead {
                     paging: None,
                     at: "/enabled",
@@ -575,7 +586,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "previewsEnabled",
             wire: "/previews",
-            unset: WhenUnset::Kept,
+            unset: WhenUnset::Unmanaged { clear: "false" },
             initial: None,
             immutable: false,
             own_call: Some(OwnCall {
@@ -590,6 +601,7 @@ pub(crate) static KIND: Kind = Kind {
                 },
                 initial: "false",
                 first_by_post: false,
+                off_with: Some("workersDev"),
                 read: Some(OwnRead {
                     paging: None,
                     at: "/previews_enabled",

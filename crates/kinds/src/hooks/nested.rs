@@ -123,15 +123,19 @@ pub(super) fn spec(mut fields: Value, export: &Export<'_>) -> Value {
 }
 
 /// The names of a nested reference and of the ID beside it.
-fn names(reference: &Reference) -> (&'static str, &'static str) {
+pub(super) fn names(reference: &Reference) -> (&'static str, &'static str) {
     (reference.field.rsplit('.').next().unwrap_or_default(), reference.by_id.unwrap_or_default())
 }
 
 /// Replaces one member of the object at a path such as `include[0].group` with another.
-fn exchange(spec: &mut Value, place: &str, [old, new]: [&str; 2], value: Value) {
-    let pointer = format!("/{}", place.replace(['[', '.'], "/").replace(']', ""));
-    if let Some(Value::Object(members)) = spec.pointer_mut(&pointer) {
+pub(super) fn exchange(spec: &mut Value, place: &str, [old, new]: [&str; 2], value: Value) {
+    if let Some(Value::Object(members)) = spec.pointer_mut(&pointer(place)) {
         members.remove(old);
         members.insert(new.to_owned(), value);
     }
+}
+
+/// Converts such a path to a JSON pointer.
+pub(super) fn pointer(place: &str) -> String {
+    place.split(['[', ']', '.']).filter(|part| !part.is_empty()).flat_map(|part| ["/", part]).collect()
 }

@@ -102,6 +102,12 @@ pub struct Member {
 }
 
 impl Field {
+    /// Whether a spec turns the field off through [`OwnCall::off_with`].
+    #[must_use]
+    pub fn is_turned_off(&self, spec: &serde_json::Value) -> bool {
+        self.own_call.and_then(|call| call.off_with).is_some_and(|other| spec[other] == false)
+    }
+
     /// Whether the field is a list with its own endpoint for reading and writing. It is compared as a set, and a
     /// difference shows only the entries that differ.
     #[must_use]
@@ -144,6 +150,8 @@ pub struct OwnCall {
     pub initial: &'static str,
     /// Whether the first change from `initial` creates something, such as a subscription, and is therefore a POST.
     pub first_by_post: bool,
+    /// A boolean spec field whose `false` clears this field too, while it is unset.
+    pub off_with: Option<&'static str>,
     /// Set if the object does not show the field, and a GET of `path` returns it.
     pub read: Option<OwnRead>,
     /// Set if the write is asynchronous.

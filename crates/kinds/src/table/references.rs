@@ -28,6 +28,8 @@ pub struct Reference {
     pub blocks_deletion: bool,
     /// Whether it also waits for the objects in Cloudflare that have the target's ID, although no resource describes them.
     pub guards_target: bool,
+    /// Whether the other edits of an existing object apply while the reference is unresolved. It then keeps its last ID.
+    pub keeps_last_id: bool,
     /// The target's spec field that admits other namespaces. If set, the reference may have a `namespace`.
     pub grants: Option<&'static str>,
     /// A spec field that gives the name of the Cloudflare object instead, so that it needs no resource.

@@ -6,7 +6,9 @@ use kinds::table::{Call, Lifecycle};
 use kinds::{Reason, names};
 
 use crate::decide::{account, deletion, held_deletion, teardown};
-use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
+use crate::model::{
+    ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy, unresolved,
+};
 use crate::ownership::patches::annotate;
 use crate::ownership::{clear_deleting, keeping, read_only, registration, synced, take_back_create_intent};
 use crate::shape;
@@ -102,19 +104,39 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     if member.kind.lifecycle == Lifecycle::Publishing {
         return member.published.as_ref().and_then(|it| it.hold.clone()).map_or(Ok(Step::Done), Err);
     }
-    let driver = shape::of(member.kind);
     shape::ensure_may_manage(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;
-    let task = ApplyTask { snapshot, id, member, context: &context, desired, now };
-    if let Some((_, upkeep)) = member.progress.held_deletion {
-        return held_deletion::step(&task, upkeep);
-    }
-    let step = (driver.apply)(&task);
-    let notes = shape::failover::notes(&task, &step);
-    let step = registration::guard(&task, step, notes)?;
+    let completed = unresolved::desired(member, &context)?;
+    let task = ApplyTask {
+        snapshot,
+        id,
+        member,
+        context: &context,
+        desired: completed.as_ref().unwrap_or(desired),
+        now,
+    };
+    let step = match member.progress.held_deletion {
+        Some((_, upkeep)) => held_deletion::step(&task, upkeep)?,
+        None => guarded_step(&task)?,
+    };
+    let hold = match step {
+        // Until the object has been read, the desired state lacks the IDs of the unresolved references.
+        Step::Cloudflare(..) | Step::Done if completed.is_none() => unresolved::hold(&context),
+        Step::Done => unresolved::when_in_sync(member, &context),
+        _ => None,
+    };
+    hold.map_or(Ok(step), Err)
+}
+
+/// Returns the step of the member's shape, unless the registry forbids it or something must come first.
+fn guarded_step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
+    let member = task.member;
+    let step = (shape::of(member.kind).apply)(task);
+    let notes = shape::failover::notes(task, &step);
+    let step = registration::guard(task, step, notes)?;
     match step {
         _ if policy::is_observed(member) => Ok(step),
-        Step::Done if let Some(first) = keeping::forget(&task) => Ok(first),
+        Step::Done if let Some(first) = keeping::forget(task) => Ok(first),
         Step::Cloudflare(..) => synced::ensure_nothing_vanished(member).map(|()| step),
         Step::Done => {
             Ok(gitops::prune_last(member.kind, &member.object).map_or(step, |it| annotate(member, it)))

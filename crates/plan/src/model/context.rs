@@ -5,6 +5,7 @@
 //! returned as a [`Hold`].
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::Timestamp;
@@ -22,7 +23,7 @@ use crate::model::finding::{Remark, has_remark};
 use crate::model::hold::Hold;
 use crate::model::host_owners::HostZone;
 use crate::model::resources::zone_kind;
-use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed};
+use crate::model::snapshot::{Credential, Lookup, Member, SYNCED_HASH, Snapshot, has_managed};
 use crate::model::{
     applied_list, followed, grants, hosts, inputs, namesakes, policy, rollback, secret_content, secret_input,
     tunnel_names,
@@ -43,6 +44,8 @@ pub struct Context<'m> {
     pub headers: Vec<(&'static str, &'m str)>,
     /// The kind's routes and the ID of the zone, if the member has chosen one as its scope.
     pub(crate) zone: Option<(&'static Routes, &'m str)>,
+    /// Why each reference that [keeps its last ID](Reference::keeps_last_id) is missing from `parents`, by its path.
+    pub(crate) unresolved: BTreeMap<Cow<'static, str>, Hold>,
 }
 
 impl<'m> Context<'m> {
@@ -55,7 +58,7 @@ impl<'m> Context<'m> {
             let reference = member.kind.references.iter().find(|it| it.field == zone.reference)?;
             Some((routes, external_id(reference, member.references.get(zone.reference)?.found()?)?))
         });
-        Self { cred, account, parent, parents, headers, zone }
+        Self { cred, account, parent, parents, headers, zone, unresolved: BTreeMap::new() }
     }
 }
 
@@ -88,41 +91,73 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     if !hosts::is_withdrawing(member) {
         access::ensure_granted(member)?;
     }
-    grants::ensure_all_granted(member)?;
+    let has_object = member.object.status[SYNCED_HASH].is_string()
+        && member.recorded_id().is_some()
+        && !policy::is_observed(member);
+    let mut unresolved = BTreeMap::new();
+    let mut tolerate = |reference: &Reference, place: &Cow<'static, str>, hold: Hold| {
+        if !(reference.keeps_last_id && has_object) {
+            return Err(hold);
+        }
+        unresolved.entry(place.clone()).or_insert(hold);
+        Ok(())
+    };
+    for (reference, place, hold) in grants::refusals(member) {
+        match place {
+            Some(place) => tolerate(reference, &place.into(), hold)?,
+            None => return Err(hold),
+        }
+    }
     grants::ensure_no_cycle(member)?;
     let mut parents = Parents::new();
     let given = given(member);
     for (reference, place, key) in &given {
-        let (place, resource) = named(member, reference, place, key)?;
-        let serves = resource.ready() == Some("True")
-            || waits_for_dependents(reference, resource)
-            || lacks_only_its_secret(reference, resource)
-            || is_tolerated(reference, resource)
-            || (member.kind.hooks.tenancy.withdraws)(&member.object.spec)
-                && has_managed(member.kind, &member.object)
-            || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
-        if !serves || external_id(reference, resource).is_none() {
-            let state = if resource.is_deleting() {
-                "is being deleted"
-            } else {
-                "is not Ready: see its Ready condition for the cause"
-            };
-            let message = format!("{} {} {state}", reference.kind, resource.key());
-            let may_clear = resource.condition_of(names::AWAITING_PRUNE).is_some();
-            return Err(Hold { may_clear, ..Hold::new(reference.not_ready, message) });
+        match resolve(member, reference, place, key) {
+            Ok((place, resource)) => drop(parents.insert(place, resource)),
+            Err(hold) => tolerate(reference, place, hold)?,
         }
-        ensure_not_taken(member, reference, resource)?;
-        parents.insert(place, resource);
     }
     let account = account(member)?;
     for (reference, place, _) in given.iter().filter(|(reference, ..)| reference.same_account) {
-        leads_to(member, reference, place, account)?;
+        if parents.contains_key(&**place) {
+            leads_to(member, reference, place, account).or_else(|hold| tolerate(reference, place, hold))?;
+        }
     }
+    parents.retain(|place, _| !unresolved.contains_key(*place));
     applied_list::ensure_admitted(member)?;
     allowed(member, account)?;
     access::ensure_secrets_allowed(member, account)?;
     namesakes::ensure_not_foreign(member, account)?;
-    Ok(Context::new(member, usable(&member.credential)?, account, parents))
+    Ok(Context { unresolved, ..Context::new(member, usable(&member.credential)?, account, parents) })
+}
+
+/// Returns the target of a reference with its path, or the reason why it cannot be used yet.
+fn resolve<'m>(
+    member: &'m Member,
+    reference: &Reference,
+    place: &str,
+    key: &Key,
+) -> Result<(&'m str, &'m Resource), Hold> {
+    let (place, resource) = named(member, reference, place, key)?;
+    let serves = resource.ready() == Some("True")
+        || waits_for_dependents(reference, resource)
+        || lacks_only_its_secret(reference, resource)
+        || is_tolerated(reference, resource)
+        || (member.kind.hooks.tenancy.withdraws)(&member.object.spec)
+            && has_managed(member.kind, &member.object)
+        || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
+    if !serves || external_id(reference, resource).is_none() {
+        let state = if resource.is_deleting() {
+            "is being deleted"
+        } else {
+            "is not Ready: see its Ready condition for the cause"
+        };
+        let message = format!("{} {} {state}", reference.kind, resource.key());
+        let may_clear = resource.condition_of(names::AWAITING_PRUNE).is_some();
+        return Err(Hold { may_clear, ..Hold::new(reference.not_ready, message) });
+    }
+    ensure_not_taken(member, reference, resource)?;
+    Ok((place, resource))
 }
 
 /// Returns the referenced resources that exist, without any check.
@@ -146,10 +181,9 @@ fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
     let Some(kind) = kinds::kind(reference.kind).filter(|_| !resource.is_deleting()) else { return false };
     let inputs = kind.inputs.iter().filter(|input| input.wire.is_some());
     let mut reasons = inputs.flat_map(|input| [input.not_found, input.key_missing]).chain(
-        kind.once()
-            .and(kind.issued)
-            .into_iter()
-            .flat_map(|row| [row.conflict, Reason::TokenDisabled, Reason::Standby]),
+        kind.once().and(kind.issued).into_iter().flat_map(|row| {
+            [row.conflict, Reason::TokenDisabled, Reason::Standby, Reason::SecretNamespaceNotAllowed]
+        }),
     );
     has_managed(kind, resource) && reasons.any(|reason| resource.has_reason(reason))
 }

@@ -43,10 +43,11 @@ pub fn differences(
     for field in kind.fields_of(resource).filter(|field| !field.write_only) {
         let has = canonical.pointer(field.wire).cloned().unwrap_or_default();
         let is_set = is_set(resource, field.name);
+        let is_cleared = applied.contains(field.name) || field.is_turned_off(&resource.spec);
         let wants = match field.unset {
             _ if field.name == CONTENT && resource.spec[IGNORES_CONTENT] == true => continue,
             WhenUnset::Kept if !is_set => continue,
-            WhenUnset::Unmanaged { .. } if !is_set && !applied.contains(field.name) => continue,
+            WhenUnset::Unmanaged { .. } if !is_set && !is_cleared => continue,
             WhenUnset::Unmanaged { clear } if !is_set && !field.is_separate_set() => {
                 cleared(kind, field.wire, clear, parents)
             }

@@ -40,27 +40,28 @@ pub fn used_ids(member: &Member) -> Vec<(&'static str, String)> {
     uses(member).into_iter().filter_map(|it| Some((it.reference.kind, it.id?.to_owned()))).collect()
 }
 
-/// Fails unless the member may use every object that it names. The manager of an object must agree even if the spec
-/// names another resource, which may only observe it.
-pub(crate) fn ensure_all_granted(member: &Member) -> Result<(), Hold> {
-    for used in uses(member) {
-        let manager = used.id.and_then(|id| member.managers.get(id)).map(|it| &**it);
-        used.target.into_iter().chain(manager).try_for_each(|owner| ensure_admits(member, &used, owner))?;
-        if let (None, Some(account)) = (used.target.or(manager), member.account.found()) {
-            let restricted_to = kinds::kind(used.reference.kind).and_then(|kind| kind.restricted_to);
-            let listed = access::ensure_listed(member, account);
-            listed.and_then(|()| access::ensure_in_list(member, account, restricted_to)).map_err(|hold| {
-                Hold {
-                    message: format!(
-                        "{}, so spec.{} cannot use an ID that no {} manages",
-                        hold.message, used.place, used.reference.kind
-                    ),
-                    ..hold
-                }
-            })?;
-        }
-    }
-    Ok(())
+/// Returns a hold for each object that the member names but may not use. The place is that of a reference, and `None` for an ID.
+pub(crate) fn refusals(member: &Member) -> impl Iterator<Item = (&'static Reference, Option<String>, Hold)> {
+    uses(member).into_iter().filter_map(|used| {
+        let hold = ensure_granted(member, &used).err()?;
+        Some((used.reference, used.target.and(Some(used.place)), hold))
+    })
+}
+
+/// The manager of an object must agree even if the spec names another resource, which may only observe it.
+fn ensure_granted(member: &Member, used: &Use<'_>) -> Result<(), Hold> {
+    let manager = used.id.and_then(|id| member.managers.get(id)).map(|it| &**it);
+    used.target.into_iter().chain(manager).try_for_each(|owner| ensure_admits(member, used, owner))?;
+    let (None, Some(account)) = (used.target.or(manager), member.account.found()) else { return Ok(()) };
+    let restricted_to = kinds::kind(used.reference.kind).and_then(|kind| kind.restricted_to);
+    let listed = access::ensure_listed(member, account);
+    listed.and_then(|()| access::ensure_in_list(member, account, restricted_to)).map_err(|hold| Hold {
+        message: format!(
+            "{}, so spec.{} cannot use an ID that no {} manages",
+            hold.message, used.place, used.reference.kind
+        ),
+        ..hold
+    })
 }
 
 fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<(), Hold> {

@@ -38,6 +38,8 @@ pub struct Hold {
     pub is_unexplained: bool,
     /// Whether Cloudflare has ignored an edit, and the object is still safe to depend on.
     pub is_ignored: bool,
+    /// Whether the object has all that can be applied, although a reference is unresolved.
+    pub(crate) is_in_sync: bool,
     /// What a deletion waits for, where the reason does not tell.
     pub(crate) obstacle: Obstacle,
 }
@@ -76,6 +78,7 @@ impl Hold {
             is_collision: false,
             is_unexplained: false,
             is_ignored: false,
+            is_in_sync: false,
             obstacle: Obstacle::Other,
         }
     }

@@ -54,6 +54,7 @@ pub mod step;
 pub mod trusted;
 pub(crate) mod tunnel_names;
 pub mod unit;
+pub(crate) mod unresolved;
 pub mod version;
 pub mod yaml;
 

@@ -10,14 +10,15 @@ use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_names};
 use crate::model::request::reading_context;
-use crate::model::{FieldDiff, context, lag, merge_patch, policy, secret_input};
+use crate::model::{FieldDiff, context, lag, merge_patch, policy, secret_input, unresolved};
 use crate::ownership::{registration, stored_form};
 use crate::shape::object::{parent_read, rotation, sub_resource};
 use crate::shape::{self, reading, settings, switches, token, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
-    // With these two holds, the object itself is in sync.
+    // With these holds, the object itself is in sync.
+    let hold = hold.filter(|hold| !hold.is_in_sync);
     let hold = hold.filter(|hold| parent_read::finish(member).err().as_ref() != Some(hold));
     let hold = hold.filter(|hold| rotation::ensure_served(member).err().as_ref() != Some(hold));
     if member.kind.traits().has_settings {
@@ -151,6 +152,8 @@ fn record_applied_fields(member: &Member, status: &mut Value) {
         let (mut set, names) = (upload::applied_fields(member), set_names(member));
         set.extend(names.iter().map(AsRef::<str>::as_ref));
         set.extend((member.kind.hooks.conversion.applied)(&member.object.spec));
+        let references = unresolved::entries(member);
+        set.extend(references.iter().map(String::as_str));
         match set.is_empty() {
             true => drop(remove(status, "/appliedFields")),
             false => put(status, "/appliedFields", json!(set)),

@@ -118,6 +118,7 @@ fn reference(reference: &Reference, table: &Table) -> Code {
     });
     literal!(reference => Reference {
         field, kind, parent, optional, same_account, blocks_deletion, guards_target, grants, by_name, by_id, fails_over,
+        keeps_last_id,
         immutable: immutable.code(),
         not_found: reason(&reference.not_found),
         not_ready: reason(&reference.not_ready),
@@ -331,7 +332,7 @@ fn own_call(table: &Table, call: &OwnCall) -> Code {
         entries: Code::option(entries),
         permission: named.unwrap_or_else(|| Code::atom("None")),
         initial: Code::text(&call.initial.to_string()),
-        first_by_post,
+        first_by_post, off_with,
         read: Code::option(read),
         operation: Code::option(operation),
     })

@@ -27,7 +27,7 @@ use crate::{can_be_id, limits};
 pub(super) fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
     let fields = member.kind.fields.iter().filter(|field| match field.unset {
         _ if field.own_call.is_none() => false,
-        _ if is_set(&member.object, field.name) => true,
+        _ if is_set(&member.object, field.name) || field.is_turned_off(&member.object.spec) => true,
         WhenUnset::Unmanaged { .. } => member.object.applied_fields().contains(field.name),
         unset => unset != WhenUnset::Kept,
     });

@@ -134,10 +134,14 @@ fn matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     if is_managed("compatibilityFlags") {
         same("set of flags", &set(live, "/compatibility_flags"), &set(spec, "/compatibilityFlags"))?;
     }
-    if let Some(wanted) = path(spec, "/workersDev") {
-        same("workersDev", &live["subdomain"]["enabled"], wanted)?;
+    if is_managed("workersDev") {
+        same("workersDev", &live["subdomain"]["enabled"], &json!(spec["workersDev"] == true))?;
     }
-    if path(spec, "/crons").is_some() {
+    if is_managed("previewsEnabled") || spec["workersDev"] == false {
+        let wanted = json!(spec["previewsEnabled"] == true);
+        same("previewsEnabled", &live["subdomain"]["previews_enabled"], &wanted)?;
+    }
+    if is_managed("crons") {
         same("set of crons", &set(live, "/schedules"), &set(spec, "/crons"))?;
     }
     let Some(wanted) = path(spec, "/observability") else { return Ok(()) };
