@@ -8,6 +8,7 @@ use clap::builder::BoolishValueParser;
 use kinds::Kind;
 use kinds::spelling::nearest;
 
+use crate::flags::ClusterArguments;
 use crate::flags::{trimmed, zone};
 
 /// Kubernetes' limit on the name of a namespace, and on each part of another name.
@@ -80,6 +81,10 @@ pub struct ExportArguments {
     /// Tunnel is a new one, and refers to the CloudflareAccount `main` unless --account-ref names another.
     #[arg(long, env = "KFLARE_FROM_CLOUDFLARED", value_name = "FILE", conflicts_with_all = ["kinds", "zone", "output", "observe", "from_zone_file", "from_external_dns"])]
     pub from_cloudflared: Option<PathBuf>,
+
+    /// The flags --kubeconfig and --context, for the cluster that says which records take their content from a Secret.
+    #[command(flatten)]
+    pub cluster: ClusterArguments,
 
     /// Base URL of the Cloudflare API
     #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]

@@ -11,6 +11,7 @@ pub(crate) mod names;
 pub(crate) mod object;
 pub mod page_rules;
 pub(crate) mod read;
+pub(crate) mod secret_records;
 pub(crate) mod settings;
 pub(crate) mod single;
 mod url_pattern;

@@ -7,7 +7,7 @@ use clap::Args;
 use super::text::trimmed;
 
 /// The kubeconfig and its context.
-#[derive(Args, Debug)]
+#[derive(Args, Debug, Default)]
 pub struct ClusterArguments {
     /// Path to the kubeconfig file
     ///

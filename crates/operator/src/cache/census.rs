@@ -1,6 +1,6 @@
 //! Summarizes the cached resources for metrics.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::{Kind, Reason, Resource};
 use plan::CredId;
@@ -103,6 +103,15 @@ impl Cache {
             let rows = store.rows.iter().filter(|(_, row)| row.points_at_tunnel(store.kind));
             rows.map(|(key, _)| MemberId::new(store.kind, key.clone()))
         })
+    }
+
+    /// Returns the IDs of the DNS records that have their content from a Secret.
+    pub(crate) fn secret_records(&self) -> BTreeSet<String> {
+        let rows = self
+            .stores
+            .values()
+            .flat_map(|store| store.rows.values().filter(|row| row.has_secret_content(store.kind)));
+        rows.filter_map(|row| row.external.as_deref().map(str::to_owned)).collect()
     }
 
     /// Returns each account, and where its API token is stored.

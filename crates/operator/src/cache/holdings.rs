@@ -66,7 +66,8 @@ impl Cache {
                         .map(|request| registry.rotation(entry.object, request)),
                 );
                 let balanced = self.balanced_host(kind, key).map(|host| registry.balanced(&host));
-                let notes = upload(registry, kind, &resource, id).into_iter().chain(balanced);
+                let secret = row.has_secret_content(kind).then(|| registry.secret(id));
+                let notes = upload(registry, kind, &resource, id).into_iter().chain(balanced).chain(secret);
                 recorded.extend(notes.map(|object| Entry { object, role: Role::Refers, ..entry }));
             }
         }

@@ -62,6 +62,11 @@ impl Row {
         claim.into_iter().chain(recorded)
     }
 
+    /// Whether the object is a DNSRecord that takes its content from a Secret.
+    pub(super) fn has_secret_content(&self, kind: &Kind) -> bool {
+        kind.name == names::routing::RECORD_KIND && !self.secrets.is_empty()
+    }
+
     /// Whether the object names the Tunnel of its kind's [`Kind::tunnel_target`].
     pub(super) fn points_at_tunnel(&self, kind: &Kind) -> bool {
         let target = kind.tunnel_target();

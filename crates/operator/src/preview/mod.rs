@@ -192,8 +192,9 @@ pub async fn preview_with_end(
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
     let (reads, restless) = (count.get(), reconciles.restless);
+    let details = details(&overlay, &state.cache.secret_records());
     drop(state);
-    let preview = Preview { objects, acts, tokens, reads, restless, routes, ..details(&overlay) };
+    let preview = Preview { objects, acts, tokens, reads, restless, routes, ..details };
     (preview, Ended::new(context, overlay, count))
 }
 
@@ -222,9 +223,9 @@ fn retry_waiting(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BT
 }
 
 /// Returns what the reconciles have recorded besides their writes.
-fn details(overlay: &Overlay) -> Preview {
+fn details(overlay: &Overlay, secret_records: &BTreeSet<String>) -> Preview {
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
-    let (lost, clashes) = (overlay.lost(), overlay.clashes());
+    let (lost, clashes) = (overlay.lost(), overlay.clashes(secret_records));
     let PredictedState { uncompared, assumptions, kept, published, .. } = overlay.predicted(std::mem::take);
     Preview {
         uncompared,

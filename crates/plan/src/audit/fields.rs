@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::hooks::header_credentials;
 use kinds::json::as_items;
 use kinds::listing::abridged;
 use serde_json::Value;
@@ -33,8 +34,11 @@ impl Fields {
                 changes.push((name.to_owned(), from, to));
             }
         }
-        let line =
-            |(name, from, to): &(String, &Value, &Value)| format!("{name}: {} -> {}", shown(from), shown(to));
+        let line = |(name, from, to): &(String, &Value, &Value)| {
+            let (mut from, mut to) = ((*from).clone(), (*to).clone());
+            header_credentials::hide_in_change(name, &mut from, &mut to);
+            format!("{name}: {} -> {}", shown(&from), shown(&to))
+        };
         Self { names, text: abridged(changes.iter().map(line), CHANGED_VALUES_MAX, "; ") }
     }
 

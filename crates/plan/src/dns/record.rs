@@ -94,6 +94,15 @@ impl LiveRecord {
         is_address(&self.kind)
     }
 
+    /// Quotes the content for a message. That of a DNSRecord may come from a Secret.
+    pub(crate) fn shown_content(&self) -> String {
+        if self.is_claimed {
+            "that of a DNSRecord".to_owned()
+        } else {
+            format!("{:?}", self.content.trim_matches('"'))
+        }
+    }
+
     /// Returns the DNSRecord or product that holds this very record, if any.
     pub(crate) const fn holder(&self) -> Option<Holder<'static>> {
         if self.is_claimed {

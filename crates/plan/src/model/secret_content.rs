@@ -1,14 +1,17 @@
-//! Keeps the content that a record takes from a Secret out of everything that kflare shows or stores.
+//! Keeps the content that a record takes from a Secret, and the credentials in headers, out of everything that kflare shows or
+//! stores.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use cf_api::request::{Form, Request as Call};
 use kinds::hash::short_hash;
-use kinds::json::as_text;
-use kinds::names;
+use kinds::hooks::dns_record::FROM_SECRET;
+use kinds::hooks::header_credentials;
+use kinds::json::{as_text, text};
 use kinds::table::{Parents, Source};
 use kinds::upload::Data;
+use kinds::{Kind, names};
 use serde_json::Value;
 
 use super::act::{Act, FieldDiff, HIDDEN, Request, Write};
@@ -33,6 +36,29 @@ fn reference(member: &Member) -> Option<&Value> {
 /// Whether the member takes its content from a Secret.
 pub(crate) fn applies(member: &Member) -> bool {
     reference(member).is_some()
+}
+
+/// Whether the content in Cloudflare may be from a Secret, which the spec may no longer name.
+fn may_hold_secret(member: &Member) -> bool {
+    applies(member)
+        || member.kind.name == names::routing::RECORD_KIND
+            && member.object.applied_fields().contains(FROM_SECRET)
+}
+
+/// Names a record without its content.
+#[must_use]
+pub fn hidden_title(record: &Value) -> String {
+    format!("{} {} {HIDDEN}", text(record, "type"), text(record, "name"))
+}
+
+/// Names an object that may be another cluster's, whose registry entries say whether it has a value from a Secret.
+pub(crate) fn title_of_other(member: &Member, kind: &Kind, object: &Value) -> String {
+    let is_marked = member
+        .registry
+        .as_deref()
+        .zip(kind.id_of(object))
+        .is_some_and(|(registry, id)| registry.is_secret(id));
+    if is_marked { hidden_title(object) } else { kind.title(object) }
 }
 
 /// Returns the Secret that the member takes its content from, once it has been read.
@@ -68,38 +94,62 @@ pub(crate) fn sent_by(member: &Member, write: &Write) -> Option<String> {
     record[CONTENT].as_str().filter(|_| applies(member)).map(str::to_owned)
 }
 
-/// Marks these contents as secrets, each with the JSON pointer of its record. Cloudflare's error may quote one, and is logged.
+/// Marks the credentials in headers as secrets, and these contents, each with the JSON pointer of its record. Cloudflare's
+/// error may quote one, and is logged.
 pub(crate) fn hide_in_errors(call: Call, contents: impl IntoIterator<Item = (String, String)>) -> Call {
-    let secrets =
+    let mut secrets =
         Vec::from_iter(contents.into_iter().map(|(at, content)| (format!("{at}/{CONTENT}"), content)));
+    if let (Some(body), None) = (&call.body, &call.form) {
+        let credentials = header_credentials::find("", body).into_iter();
+        secrets.extend(credentials.map(|found| (found.pointer, found.value.to_owned())));
+    }
     if secrets.is_empty() { call } else { call.form(Form::json(secrets)) }
 }
 
 /// Replaces the values of the content in a list of changes.
 pub(crate) fn hide_in_diffs(member: &Member, diffs: &mut [FieldDiff]) {
-    for diff in diffs.iter_mut().filter(|diff| applies(member) && VALUE_FIELDS.contains(&diff.field)) {
+    for diff in diffs.iter_mut().filter(|diff| VALUE_FIELDS.contains(&diff.field) && may_hold_secret(member))
+    {
         if !diff.from.is_null() {
             diff.from = HIDDEN.into();
         }
-        diff.to = "(from its Secret)".into();
+        if applies(member) {
+            diff.to = "(from its Secret)".into();
+        }
     }
 }
 
 /// Replaces the content in a record or a request body.
 pub(crate) fn hide_in_record(member: &Member, record: &mut Value) {
-    for field in VALUE_FIELDS.into_iter().filter(|_| applies(member)) {
+    for field in VALUE_FIELDS.into_iter().filter(|_| may_hold_secret(member)) {
         if let Some(value) = record.get_mut(field).filter(|value| !value.is_null()) {
             *value = HIDDEN.into();
         }
     }
 }
 
-/// Replaces each form of the content in a message. An earlier value may still be in Cloudflare, so that is replaced too.
+/// Replaces each form of the content, and each credential in a header, in a message. An earlier value may still be in
+/// Cloudflare, so that is replaced too.
 pub(crate) fn hide_in_text(member: &Member, mut text: String) -> String {
-    let Some(reference) = reference(member) else { return text };
-    let in_secret = secret(member).and_then(|secret| secret.entries.get(as_text(&reference["key"])));
-    let mut forms = Vec::from_iter(in_secret.map(|bytes| String::from_utf8_lossy(bytes).trim().to_owned()));
     let desired = member.desired.get().and_then(|desired| desired.as_ref().ok()).map(|desired| &desired.body);
+    let objects = member.live.seen().into_iter().chain(desired);
+    let credentials = objects.flat_map(|object| header_credentials::find("", object));
+    let mut forms = Vec::from_iter(credentials.map(|found| found.value.to_owned()));
+    if may_hold_secret(member) {
+        forms.extend(forms_of_content(member, desired));
+    }
+    // One form may contain another.
+    forms.sort_by_key(|form| Reverse(form.len()));
+    for form in forms.iter().filter(|form| form.len() >= REPLACED_BYTES_MIN) {
+        text = text.replace(form, HIDDEN);
+    }
+    text
+}
+
+fn forms_of_content(member: &Member, desired: Option<&Value>) -> Vec<String> {
+    let key = reference(member).map_or("", |reference| as_text(&reference["key"]));
+    let in_secret = secret(member).and_then(|secret| secret.entries.get(key));
+    let mut forms = Vec::from_iter(in_secret.map(|bytes| String::from_utf8_lossy(bytes).trim().to_owned()));
     let found = member.found.seen().into_iter().flatten();
     let conversion = &member.kind.hooks.conversion;
     for record in found.chain(member.live.seen()).chain(member.recorded.seen()).chain(desired) {
@@ -112,19 +162,23 @@ pub(crate) fn hide_in_text(member: &Member, mut text: String) -> String {
             forms.extend((!value.is_null()).then(|| value.to_string()));
         }
     }
-    // One form may contain another.
-    forms.sort_by_key(|form| Reverse(form.len()));
-    for form in forms.iter().filter(|form| form.len() >= REPLACED_BYTES_MIN) {
-        text = text.replace(form, HIDDEN);
-    }
-    text
+    forms
 }
 
 /// Returns a copy of an act that a plan can show.
 #[must_use]
 pub fn shown_act(snapshot: &Snapshot, act: &Act) -> Act {
     let mut shown = act.clone();
+    if let Request::Cloudflare { call: Call { body: Some(body), .. }, .. } = &mut shown.request {
+        header_credentials::hide("", body);
+    }
     for part in &mut shown.parts {
+        if let Write::Create(body) | Write::Update(_, body) = &mut part.write {
+            header_credentials::hide("", body);
+        }
+        for FieldDiff { field, from, to } in &mut part.why {
+            header_credentials::hide_in_change(field, from, to);
+        }
         let Some(member) = snapshot.members.get(&part.member).filter(|member| applies(member)) else {
             continue;
         };

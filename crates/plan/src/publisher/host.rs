@@ -404,9 +404,7 @@ impl<'s> HostPlanner<'_, 's> {
                 }
                 _ => continue,
             };
-            let values = Vec::from_iter(
-                records.iter().map(|record| format!("{:?}", record.content.trim_matches('"'))),
-            );
+            let values = Vec::from_iter(records.iter().map(|record| record.shown_content()));
             let text = format!(
                 "kflare did not publish its {kind} value {}, and leaves it alone; {fix}",
                 listed(&values)

@@ -170,23 +170,18 @@ impl SetPlanner<'_> {
         staying.retain(|record| !outdated.contains(record));
         let mut allowed: Vec<DesiredRecord> = Vec::new();
         for desired in missing {
-            let against = |content: &str| {
-                let why = contradiction(kind, host, &desired.content, content)?;
-                Some(format!(
-                    "{:?} is not published beside {:?}: {why}",
-                    desired.content,
-                    content.trim_matches('"')
-                ))
-            };
+            let against = |content: &str| contradiction(kind, host, &desired.content, content);
             // The edit of a policy adds none.
             let is_edit = kind == "TXT" && outdated.iter().any(|record| against(&record.content).is_some());
             let existing =
                 if is_edit { None } else { staying.iter().find(|record| against(&record.content).is_some()) };
-            let other = existing.map(|record| &record.content).into_iter();
-            let Some(why) = other
-                .chain(allowed.iter().map(|record| &record.content))
-                .find_map(|content| against(content))
-            else {
+            let other = existing.map(|record| (&record.content, record.shown_content())).into_iter();
+            let published = allowed
+                .iter()
+                .map(|record| (&record.content, format!("{:?}", record.content.trim_matches('"'))));
+            let Some(why) = other.chain(published).find_map(|(content, shown)| {
+                Some(format!("{:?} is not published beside {shown}: {}", desired.content, against(content)?))
+            }) else {
                 allowed.push(desired);
                 continue;
             };

@@ -131,6 +131,19 @@ impl Registry {
         self.hash(&["balanced", host])
     }
 
+    /// Returns the [`Entry::object`] that says that the DNS record with this ID has its content from a Secret.
+    #[must_use]
+    pub fn secret(&self, id: &str) -> u64 {
+        self.hash(&["secret", id])
+    }
+
+    /// Whether any cluster lists that entry.
+    #[must_use]
+    pub fn is_secret(&self, id: &str) -> bool {
+        let object = self.secret(id);
+        self.clusters.iter().any(|cluster| cluster.holds(object))
+    }
+
     /// Returns a resource's entry, without an object.
     #[must_use]
     pub fn entry(&self, kind: &Kind, key: &Key) -> Entry {

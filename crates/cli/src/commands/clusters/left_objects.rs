@@ -14,6 +14,7 @@ use plan::dns::host_object;
 use plan::model::ReadFault;
 use plan::model::message::listed;
 use plan::model::resources::zone_kind;
+use plan::model::secret_content::hidden_title;
 use plan::registry::{Cluster, Registry};
 use plan::shape::inventory::{ObjectList, children};
 use serde_json::Value;
@@ -180,7 +181,8 @@ impl LeftObjects {
             Some(_) => Group::WithSecret,
             None => Group::Other,
         };
-        self.add(hash, group, kind.name, parent, &title::of_object(kind, object), id);
+        let name = if registry.is_secret(id) { hidden_title(object) } else { title::of_object(kind, object) };
+        self.add(hash, group, kind.name, parent, &name, id);
     }
 
     /// Adds a row, if the hash is one of those to match.

@@ -38,7 +38,14 @@ use crate::{Resource, json};
 /// The hooks for DNSRecord.
 pub static HOOKS: Hooks = hooks! {
     Hooks::NONE;
-    conversion { body: body::body, canonical: canonical::canonical, key, loose_key, export: export::export }
+    conversion {
+        body: body::body,
+        canonical: canonical::canonical,
+        key,
+        loose_key,
+        applied: |spec| has_secret(spec).then_some(FROM_SECRET),
+        export: export::export,
+    }
     checks { awaits, refused: validation::refused, uncreatable, unsafe_to_adopt }
     adoption {
         rejects_duplicates,
@@ -97,6 +104,15 @@ fn is_of_registry(record: &Value) -> bool {
 
 /// The spec field that names the record's zone.
 const ZONE: &str = "zoneRef";
+
+/// The entry of `status.appliedFields` that says that the record's content has come from a Secret.
+pub const FROM_SECRET: &str = "contentFrom.secretKeyRef";
+
+/// Whether a spec takes its content from a Secret.
+#[must_use]
+pub fn has_secret(spec: &Value) -> bool {
+    spec["contentFrom"]["secretKeyRef"].is_object()
+}
 
 /// The spec field that names the tunnel that the record points at.
 const TUNNEL: &str = "tunnelRef";

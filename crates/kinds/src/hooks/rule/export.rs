@@ -3,6 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::export::{Export, Exported};
+use crate::hooks::header_credentials;
 use crate::json::text;
 use crate::table::{Form, Member};
 
@@ -10,6 +11,9 @@ pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
     let (kind, action) = (export.kind, text(wire, "action"));
     if kind.shape.ruleset().and_then(|ruleset| ruleset.action).is_some_and(|only| only != action) {
         return Err(format!("its action is {action:?}, which {} does not support", kind.name));
+    }
+    if let Some(found) = header_credentials::find("", wire).first() {
+        return Err(format!("its header {} has a credential, which does not belong in Git", found.header));
     }
     let fields = kind.fields.iter().map(|it| Member { name: it.name, wire: it.wire, form: it.form });
     Ok(Some(object(&Vec::from_iter(fields), &export.canonical(wire), export.schema).into()))

@@ -5,9 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::items::Items;
+use kinds::hooks::dns_record::has_secret;
+use kinds::json::put;
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
+use plan::model::secret_content::hidden_title;
+use plan::registry::Registry;
 use plan::shape::Losses;
 use plan::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write};
 use serde_json::Value;
@@ -31,6 +35,8 @@ struct Create {
     member: MemberId,
     parent: Arc<Resource>,
     id: String,
+    has_secret: bool,
+    registry: Option<Arc<Registry>>,
 }
 
 impl Overlay {
@@ -64,18 +70,32 @@ impl Overlay {
     }
 
     /// Returns the members whose create Cloudflare would reject because of another object, each with that object's title.
+    /// The title has no content for the `secret_records`.
     #[must_use]
-    pub fn clashes(&self) -> BTreeMap<MemberId, String> {
+    pub fn clashes(&self, secret_records: &BTreeSet<String>) -> BTreeMap<MemberId, String> {
         let inner = self.lock();
         let collections = inner.neighbours.creates.iter();
         let collections =
             collections.filter_map(|(place, creates)| Some((kinds::kind(place.0)?, place, creates)));
-        collections.flat_map(|(kind, place, creates)| inner.clashes(kind, place, creates)).collect()
+        let mut titles = BTreeMap::new();
+        for (kind, place, creates) in collections {
+            for (create, other) in inner.clashes(kind, place, creates) {
+                let id = kind.id_of(&other).unwrap_or_default();
+                let is_secret = secret_records.contains(id)
+                    || creates.iter().any(|new| new.has_secret && new.id == id)
+                    || create.registry.as_ref().is_some_and(|registry| registry.is_secret(id));
+                titles.insert(
+                    create.member.clone(),
+                    if is_secret { hidden_title(&other) } else { kind.title(&other) },
+                );
+            }
+        }
+        titles
     }
 
     /// Takes back the creates that Cloudflare would reject, and returns their members.
     pub(crate) fn undo_clashes(&self) -> Vec<MemberId> {
-        let clashes = self.clashes();
+        let clashes = self.clashes(&BTreeSet::new());
         let Inner { objects, neighbours, .. } = &mut *self.lock();
         for (place, creates) in &neighbours.creates {
             let Some(written) = objects.get_mut(place) else { continue };
@@ -132,7 +152,13 @@ impl Inner {
             parent.filter(|parent| (member.kind.hooks.tenancy.host)(object, parent).is_some())
         {
             let (parent, id) = (Arc::clone(parent), id.to_owned());
-            let create = Create { member: MemberId::new(member.kind, member.object.key()), parent, id };
+            let create = Create {
+                member: MemberId::new(member.kind, member.object.key()),
+                parent,
+                id,
+                has_secret: has_secret(&member.object.spec),
+                registry: member.registry.clone(),
+            };
             self.neighbours.creates.entry(place(member)).or_default().push(create);
         }
     }
@@ -146,22 +172,24 @@ impl Inner {
         else {
             return BTreeSet::new();
         };
-        let clashes = BTreeMap::from_iter(self.clashes(kind, place, creates));
-        creates
-            .iter()
-            .filter(|create| clashes.contains_key(&create.member))
-            .map(|create| create.id.as_str())
-            .collect()
+        self.clashes(kind, place, creates).into_iter().map(|(create, _)| create.id.as_str()).collect()
     }
 
     /// Compares each create with the objects that remain at the end of the plan, and with the earlier creates.
-    fn clashes(&self, kind: &Kind, place: &Collection, creates: &[Create]) -> Vec<(MemberId, String)> {
+    fn clashes<'c>(
+        &self,
+        kind: &Kind,
+        place: &Collection,
+        creates: &'c [Create],
+    ) -> Vec<(&'c Create, Value)> {
         let (Some(first), Some(written)) = (creates.first(), self.objects.get(place)) else {
             return Vec::new();
         };
         let (hooks, parent) = (&kind.hooks, &first.parent);
         let hosted = |it: &Value| {
-            Some(((hooks.tenancy.host)(it, parent)?, (hooks.conversion.canonical)(it, &Parents::new())))
+            let mut canonical = (hooks.conversion.canonical)(it, &Parents::new());
+            put(&mut canonical, kind.identity.wire, kind.id_of(it).into());
+            Some(((hooks.tenancy.host)(it, parent)?, canonical))
         };
         let is_new: BTreeSet<&str> = creates.iter().map(|create| create.id.as_str()).collect();
         let listed = self.neighbours.lists.get(place).into_iter().flat_map(Items::iter);
@@ -179,7 +207,7 @@ impl Inner {
             };
             let beside = by_host.entry(host).or_default();
             match beside.iter().find(|other| (hooks.tenancy.excludes)(&new, other, parent)) {
-                Some(other) => clashes.push((create.member.clone(), kind.title(other))),
+                Some(other) => clashes.push((create, other.clone())),
                 None => beside.push(new),
             }
         }

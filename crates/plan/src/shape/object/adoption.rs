@@ -309,7 +309,7 @@ fn take_safely(
 fn described(member: &Member, object: &Value) -> Option<String> {
     let kind = member.kind;
     let has_title = kind.identity.format != IdFormat::Name && !kind.traits().is_part_of_parent;
-    let title = || secret_content::hide_in_text(member, kind.title(object));
+    let title = || secret_content::hide_in_text(member, secret_content::title_of_other(member, kind, object));
     let title = || has_title.then(|| shortened(&title(), LOST_NAME_BYTES_MAX));
     (kind.hooks.adoption.described)(object).or_else(title)
 }

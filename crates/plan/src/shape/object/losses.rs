@@ -14,6 +14,7 @@ use super::delete::object_to_delete;
 use super::lost::{Losses, Lost, is_refusal};
 use super::{left_behind, opening, protected_data};
 use crate::model::request::request;
+use crate::model::secret_content::title_of_other;
 use crate::model::{
     Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, Obstacle, ReadFault,
     ReadResponse, Snapshot, Step, Write, is_guarded, is_id_of, listed, next_poll_delay, policy,
@@ -127,7 +128,7 @@ impl Search<'_> {
         let name = if kind.traits().is_part_of_parent {
             (kind.hooks.adoption.described)(object)
         } else {
-            Some(kind.title(object))
+            Some(title_of_other(self.member, kind, object))
         };
         let is_written =
             |id: &str| self.state.simulated.as_ref().is_some_and(|simulated| simulated.contains(id));
@@ -147,7 +148,7 @@ impl Search<'_> {
         let settings = (kind.hooks.deletion.setting_of)(object).and_then(kinds::kind);
         let (holder, id) = settings.map_or((kind, kind.id_of(object).unwrap_or_default()), |it| (it, parent));
         if let Some(other) = registration::holder_of_affected(self.member, holder, id) {
-            let name = shortened(&kind.title(object), limits::LOST_NAME_BYTES_MAX);
+            let name = shortened(&title_of_other(self.member, kind, object), limits::LOST_NAME_BYTES_MAX);
             self.losses.is_held_by_peer |= registration::is_live_peer(self.member, other);
             self.losses.held.get_or_insert_with(|| {
                 format!("{} {name}, which {other} holds; {}", kind.name, other.how_to_forget())

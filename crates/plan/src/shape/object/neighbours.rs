@@ -160,7 +160,11 @@ pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
     let [kind, name, content] = ["type", "name", "content"].map(|field| text(own, field));
     let contradicting = others(member).find_map(|other| {
         let why = contradiction(kind, name, content, text(other, "content"))?;
-        let other = shown(member, other);
+        let other = match snapshot.other_holder(&member.id(), text(other, "id")) {
+            // Its content may come from a Secret.
+            Some(holder) => format!("that of {holder}"),
+            None => shown(member, other),
+        };
         Some(format!("{why}, and there is also {other}; merge the two, and delete one"))
     });
     let addresses = unmanaged_addresses(snapshot, member);
@@ -232,5 +236,6 @@ fn policy_advice(task: &ApplyTask<'_>, existing: Option<&Value>) -> Option<Strin
 }
 
 fn shown(member: &Member, record: &Value) -> String {
-    shortened(&secret_content::hide_in_text(member, member.kind.title(record)), POLICY_SHOWN_BYTES_MAX)
+    let title = secret_content::title_of_other(member, member.kind, record);
+    shortened(&secret_content::hide_in_text(member, title), POLICY_SHOWN_BYTES_MAX)
 }

@@ -33,7 +33,7 @@ impl Output {
         Self { summary: summary::render(&inventory, &documents, arguments), documents }
     }
 
-    fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         self.documents.iter().map(|document| document.text.as_str()).collect()
     }
 
@@ -62,12 +62,19 @@ fn arguments(flags: &str) -> ExportArguments {
 
 /// Exports the world's account, which must get no write.
 pub(crate) async fn export(world: &World, flags: &str) -> anyhow::Result<Output> {
-    let (arguments, (_, transport, config)) = (arguments(flags), world.ways());
+    export_beside(world, flags, true).await
+}
+
+pub(crate) async fn export_beside(world: &World, flags: &str, has_cluster: bool) -> anyhow::Result<Output> {
+    let (arguments, (client, transport, config)) = (arguments(flags), world.ways());
     let (reader, writes) =
         (Reader::new(transport, Secret::parse(TOKEN.as_bytes())?, &config), world.cloudflare.log().writes());
-    let inventory = read::account(&reader, ACCOUNT_ID, &arguments, &ProgressHandle::default()).await;
+    let mut inventory = read::account(&reader, ACCOUNT_ID, &arguments, &ProgressHandle::default()).await?;
+    let cluster =
+        has_cluster.then_some((client, String::new())).ok_or(crate::cluster::ClusterError::NoCluster);
+    secret_records::mark(&mut inventory, &reader, ACCOUNT_ID, std::future::ready(cluster)).await;
     assert_eq!(world.cloudflare.log().writes(), writes);
-    Ok(Output::of(inventory?, &arguments))
+    Ok(Output::of(inventory, &arguments))
 }
 
 fn add_zone(world: &World, name: &str) -> String {

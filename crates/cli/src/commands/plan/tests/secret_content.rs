@@ -2,8 +2,10 @@
 
 use serde_json::json;
 
+use super::clusters::beside_serving_cluster;
 use super::output::{ZONE, record};
 use super::*;
+use crate::commands::export::tests::{export, export_beside};
 
 /// Each record's type, with two values and an invalid one. All contain one of [`HIDDEN`].
 const RECORDS: [(&str, [&str; 3]); 3] = [
@@ -80,4 +82,77 @@ fn a_request_marks_the_value_as_a_secret_so_that_no_logged_error_quotes_it() {
         });
         assert_hidden(str::from_utf8(&form.unwrap().erased_from(error.as_bytes())).unwrap());
     });
+}
+
+#[test]
+fn no_plan_of_a_neighbour_or_of_a_plain_value_shows_the_value_of_a_secret() {
+    in_world(Options::default(), async |world| {
+        let beside =
+            record("a", "type: CNAME, content: other.example.net").replace("{name: a}", "{name: beside}");
+        let together = ask(world, Ask::apply(&(manifests(0, "", "") + &beside))).await.unwrap();
+        assert_hidden(&json::render(&together).to_string());
+        shown(world, &manifests(0, "", "")).await;
+        let findings = ask(world, Ask::apply(&beside)).await.unwrap();
+        let text = json::render(&findings).to_string();
+        assert!(text.contains("beside A a.example.com (hidden)"), "{text}");
+        assert_hidden(&text);
+        let plain = shown(world, &record("a", "type: A, content: 192.0.2.1")).await;
+        assert!(plain.contains(r#"content: "(hidden)" -> "192.0.2.1""#), "{plain}");
+    });
+}
+
+#[test]
+fn no_plan_shows_a_credential_that_a_rule_sets() {
+    let rule = |token: &str| {
+        let headers = json!([
+            { "name": "Authorization", "operation": "set", "value": token },
+            { "name": "X-Team", "operation": "set", "value": "shop-team" },
+        ]);
+        let spec = json!({
+            "zoneRef": { "name": "example-com" }, "type": "requestHeaders", "expression": "true", "headers": headers,
+        });
+        let metadata = json!({ "name": "origin" });
+        let rule = json!({ "apiVersion": kinds::names::API_VERSION, "kind": "TransformRule", "metadata": metadata, "spec": spec });
+        format!("{ZONE}{rule}\n")
+    };
+    in_world(Options::default(), async |world| {
+        assert!(shown(world, &rule("Bearer covert-1")).await.contains("shop-team"));
+        assert!(shown(world, &rule("Bearer covert-2")).await.contains("(hidden, changed)"));
+        assert!(json!(world.cloudflare.objects_of("rule")[0].json).to_string().contains("Bearer covert-2"));
+        let deletion = ask(world, Ask::delete(&rule("Bearer covert-2"))).await.unwrap();
+        assert_hidden(&json::render(&deletion).to_string());
+        let exported = export(world, "").await.unwrap();
+        assert!(
+            exported.summary.contains("its header Authorization has a credential"),
+            "{}",
+            exported.summary
+        );
+        assert_hidden(&(exported.text() + &exported.summary));
+    });
+}
+
+#[test]
+fn an_export_knows_the_value_of_a_secret_from_the_cluster_or_the_registry() {
+    let check = async |world: &mut World, has_registry: bool| {
+        let adopted =
+            "metadata: {name: example-com, annotations: {kflare.dev/adoption-policy: adopt-or-create}}";
+        let plain = record("plain", "type: A, content: 192.0.2.1");
+        apply(world, &(manifests(0, "", "").replace("metadata: {name: example-com}", adopted) + &plain));
+        run(world).await;
+        for has_cluster in [true, false] {
+            let exported = export_beside(world, "", has_cluster).await.unwrap();
+            let is_known = has_cluster || has_registry;
+            assert_eq!(exported.summary.contains("neither a cluster"), !is_known, "{}", exported.summary);
+            assert!(exported.text().contains("192.0.2.1"));
+            if is_known {
+                assert_eq!(
+                    exported.summary.matches("takes its content from a Secret").count(),
+                    RECORDS.len()
+                );
+                assert_hidden(&(exported.text() + &exported.summary));
+            }
+        }
+    };
+    in_world(Options::default(), async |world| check(world, false).await);
+    beside_serving_cluster("", async |world| check(world, true).await);
 }
