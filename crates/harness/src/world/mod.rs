@@ -172,9 +172,9 @@ impl World {
         self.options.drift_interval = interval;
     }
 
-    /// Turns host ownership on for the operators that are started from now on.
-    pub fn own_hosts(&mut self) {
-        self.options.hosts = HostOwnership::Namespace;
+    /// Sets `--host-ownership` for the operators that are started from now on.
+    pub fn set_host_ownership(&mut self, mode: HostOwnership) {
+        self.options.hosts = mode;
     }
 
     /// Turns the host check of this cluster's operators on or off, without a restart.

@@ -120,7 +120,7 @@ impl ReconcileContext<'_> {
     async fn cloudflare(&self, endpoint: &Endpoint, read: &Read) -> ReadResponse {
         let operation = match endpoint {
             Endpoint::Configuration(_) => Operation::GetTunnelConfiguration,
-            Endpoint::Zones => Operation::ListZones,
+            Endpoint::Zones | Endpoint::AlwaysHttps(_) => Operation::ListZones,
             Endpoint::Records(_) => Operation::ListDnsRecords,
             Endpoint::Tunnels(_)
             | Endpoint::AllTunnels
@@ -132,6 +132,8 @@ impl ReconcileContext<'_> {
             self.context.read_at(&self.place(operation), read, &self.account, &self.tokens, &self.time).await;
         match &response {
             ReadResponse::Failed(ReadFault::Api(error)) if error.has_code(NO_CONFIGURATION) => {}
+            // Routes work without the permission to read it.
+            ReadResponse::Failed(_) if matches!(endpoint, Endpoint::AlwaysHttps(_)) => {}
             ReadResponse::Failed(_) => self.metrics().failed(operation),
             ReadResponse::One(_) | ReadResponse::Many { .. } => {}
         }

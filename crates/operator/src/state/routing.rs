@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use kinds::Key;
-use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND};
+use kinds::names::routing::{
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, SETTINGS_KIND,
+};
 use plan::dns::host::covers;
 use plan::routing::index::Index;
 use plan::routing::index::dependents::Dependent;
@@ -129,6 +131,7 @@ impl State {
         let was_ready = is_same_claim && before.as_ref().is_some_and(|(_, ready)| ready.is_some());
         self.update_routing_index(|index, wakes| match (change.member.kind, &after) {
             (CONFIGURATION_KIND, _) if !is_same_claim => index.wake_rules(wakes),
+            (SETTINGS_KIND, Some((_, Some(_)))) => index.recheck_https(wakes),
             (RECORD_KIND, _) => {
                 before.iter().chain(&after).for_each(|(id, _)| index.record_changed(id, wakes))
             }

@@ -299,9 +299,8 @@ impl Index {
         let is_inactive = !self.is_preview()
             && self.zones_of(account).iter().any(|facts| facts.inactive.is_some())
             && desired_hosts.hosts.keys().any(|host| self.inactive_zone(account, host).is_some());
-        if (is_outside || is_inactive)
-            && self.memory.zones.get(account).is_some_and(|index| index.at < view.at)
-        {
+        let is_older = self.memory.zones.get(account).is_some_and(|index| index.at < view.at);
+        if (is_outside || is_inactive) && is_older || self.lacks_https_setting(account, view, &zones) {
             self.wake_zones(account, wakes);
         }
         for facts in self.zones_of(account).to_vec() {

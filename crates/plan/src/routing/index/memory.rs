@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::Key;
 
 use super::holders::OtherHolders;
+use super::https::HttpsSettings;
 use super::last_sync::{AccountZones, LastRecordsSync, Predicted, Reported};
 use super::mass_removal::PendingRemovals;
 use super::requested::Requests;
@@ -30,6 +31,8 @@ pub struct Memory {
     pub(crate) rival: Option<String>,
     /// The zones, by account ID. They are listed again, and no record is written before that.
     pub(crate) zones: BTreeMap<String, AccountZones>,
+    /// The setting Always Use HTTPS of some of them. It is read again with the list.
+    pub(crate) https: HttpsSettings,
     /// The error for each account whose zones could not be listed. It returns if the next list fails too.
     pub(crate) unlisted: BTreeMap<String, Notice>,
     /// The last reconcile of each zone's records. A zone without one is listed again, and its hosts count as not in sync

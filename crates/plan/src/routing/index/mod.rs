@@ -16,6 +16,7 @@ mod grace;
 mod handover;
 pub mod holders;
 pub mod host_rules;
+pub(crate) mod https;
 pub(crate) mod last_sync;
 mod marks;
 pub(crate) mod mass_removal;

@@ -51,6 +51,7 @@ impl Index {
         let (later, due): (BTreeSet<_>, BTreeSet<_>) =
             self.memory.rechecks.iter().partition(|key| self.since(key) > view.at);
         let routes = view.exposed.iter().filter(|one| due.contains(&one.exposed.route.key));
+        let asks_for_https = routes.clone().any(|routed| routed.exposed.https.is_some());
         for account in self.memory.zones.keys() {
             let zones = self.zone_names(account);
             let hosts = routes.clone().flat_map(|one| one.exposed.hosts.iter().flatten());
@@ -58,5 +59,8 @@ impl Index {
             wakes.extend(ids.into_iter().map(|id| Projection::HostRecords.member(Key::new("", id.clone()))));
         }
         self.memory.rechecks = later.into_iter().cloned().collect();
+        if asks_for_https {
+            self.recheck_https(wakes);
+        }
     }
 }

@@ -12,6 +12,7 @@ use kinds::{Key, Reason, names};
 
 use super::access::Access;
 use super::backend::{Origin, Permission, Services};
+use super::https::HttpsRequest;
 use super::marks::MarkRules;
 use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
@@ -215,6 +216,7 @@ pub struct Exposed {
     pub(crate) has_added_restriction: bool,
     /// The URLs of the origins that may not speak the protocol that cloudflared uses, each with the advice.
     pub(crate) doubts: BTreeMap<String, String>,
+    pub(crate) https: Option<Box<HttpsRequest>>,
     pub(crate) restrictions: Option<Box<Restrictions>>,
     pub(crate) reach: Reach,
     pub(crate) access: Option<Box<Access>>,
@@ -263,6 +265,7 @@ impl Exposed {
             withheld: Vec::new(),
             has_added_restriction: false,
             doubts: BTreeMap::new(),
+            https: None,
             restrictions: None,
             reach: Reach::Namespace,
             access: None,
@@ -432,6 +435,7 @@ impl Exposed {
         for hosts in self.hosts.iter_mut().chain([&mut self.skipped_hosts]) {
             hosts.retain(|host| !is_denied(host));
         }
+        self.https.iter_mut().for_each(|request| request.hosts.retain(|host| !is_denied(host)));
         self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
     }
 

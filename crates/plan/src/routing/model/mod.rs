@@ -9,6 +9,7 @@ pub mod config;
 pub mod domain_filter;
 pub mod events;
 pub mod exposure;
+pub(crate) mod https;
 pub(crate) mod marks;
 pub mod notice;
 pub mod options;

@@ -32,6 +32,9 @@ pub const ALL_TUNNELS_PAGE: u32 = 1_000;
 /// The page size for DNS records, so that nearly every zone takes one request.
 pub(crate) const RECORDS_PAGE: u32 = 5_000;
 
+/// The metric label `controller` of a read that the token need not be allowed. The alert for a rejected token leaves it out.
+const OPTIONAL_READER: &str = "hostcheck";
+
 /// Something that a reconcile needs to read.
 #[derive(Debug)]
 pub enum Query {
@@ -75,6 +78,8 @@ pub enum Endpoint {
     Zones,
     /// The DNS records of the zone with this ID.
     Records(String),
+    /// The setting Always Use HTTPS of the zone with this ID.
+    AlwaysHttps(String),
 }
 
 /// A read from Kubernetes. Its answer is null if the object does not exist.
@@ -239,10 +244,17 @@ impl Answers {
             Endpoint::Token(id) => (get(acts::TUNNEL_TOKEN, &[account, id])?, None),
             Endpoint::Zones => (get("/zones", &[])?.query("account.id", account), Some(PAGE)),
             Endpoint::Records(zone) => (get(acts::RECORDS, &[zone])?, Some(RECORDS_PAGE)),
+            Endpoint::AlwaysHttps(zone) => {
+                (get("/zones/{zone_id}/settings/always_use_https", &[zone])?, None)
+            }
         };
+        let mut member = self.member.clone();
+        if matches!(endpoint, Endpoint::AlwaysHttps(_)) {
+            member.kind = OPTIONAL_READER;
+        }
         let read = Read {
             cred: cred.clone(),
-            members: vec![self.member.clone()],
+            members: vec![member],
             what: if page.is_some() { ReadTarget::List } else { ReadTarget::Item },
             request,
             paging: page.map(Paging::Pages),

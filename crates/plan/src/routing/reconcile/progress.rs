@@ -137,6 +137,7 @@ impl Index {
     ) -> Vec<Notice> {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
+        seen.extend(self.https_notices(served.and_then(|served| served.account.as_deref()), one));
         if one.is_held() {
             let of_zones =
                 self.memory.records.values().filter_map(|zone| zone.beaten.get(&one.route.key)).flatten();

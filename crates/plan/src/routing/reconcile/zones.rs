@@ -1,8 +1,10 @@
 //! Lists the zones of a Cloudflare account, so that each host of a route can be matched to its zone.
 
+use std::collections::BTreeMap;
+
 use cf_api::budget::Class;
 
-use super::step::{Flow, end};
+use super::step::{Flow, NextStep, end};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::NextCheck;
@@ -11,6 +13,8 @@ use crate::dns::zone::zone_of;
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::routing::index::AccountZones;
 use crate::routing::index::TunnelSource;
+use crate::routing::index::https::zones_asked_for;
+use crate::routing::model::https::AlwaysHttps;
 use crate::routing::source::member_of;
 
 pub(super) struct Zones {
@@ -19,6 +23,8 @@ pub(super) struct Zones {
     source: TunnelSource,
     /// The change counter before the list was requested.
     at: u64,
+    /// Whether the settings that have been read before may have changed.
+    is_https_due: bool,
 }
 
 impl Zones {
@@ -28,22 +34,55 @@ impl Zones {
         let Some(source) = source.map(|(source, _)| source.clone()) else {
             index.memory.zones.remove(account);
             index.memory.unlisted.remove(account);
+            index.memory.https.by_account.remove(account);
             return end(NextCheck::Forget);
         };
-        Ok(Self { account: account.to_owned(), source, at: index.changes() })
+        let is_https_due = index.memory.https.due.remove(account);
+        Ok(Self { account: account.to_owned(), source, at: index.changes(), is_https_due })
+    }
+
+    /// Reads Always Use HTTPS for the `zones` in which a route asks for HTTPS, and queues those routes if it is new.
+    fn read_https(&self, zones: &[ZoneInfo], seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        let Some(view) = cx.index.view() else { return Ok(()) };
+        let zones = Vec::from_iter(zones.iter().map(|facts| facts.zone.clone()));
+        let mut settings = BTreeMap::new();
+        for zone in zones_asked_for(&view, &zones) {
+            let setting = match cx.index.memory.https.get(&self.account, zone) {
+                Some(known) if !self.is_https_due && seen.class != Class::Drift => known,
+                known => match seen.get(
+                    &self.source,
+                    Endpoint::AlwaysHttps(zone.to_owned()),
+                    "read a zone's setting",
+                ) {
+                    Ok(Some(setting)) if setting["value"] == "on" => AlwaysHttps::On,
+                    Ok(Some(setting)) if setting["value"] == "off" => AlwaysHttps::Off,
+                    Ok(_) => AlwaysHttps::Unknown,
+                    // Routes do not need this permission, and no failure of this read may hold them up.
+                    Err(NextStep::Done(Err(error))) if error.is_about_credentials() => AlwaysHttps::Unknown,
+                    Err(NextStep::Done(Err(_))) => known.unwrap_or(AlwaysHttps::Unknown),
+                    Err(step) => return Err(step),
+                },
+            };
+            settings.insert(zone.to_owned(), setting);
+        }
+        let known = cx.index.memory.https.by_account.entry(self.account.clone()).or_default();
+        if *known != settings {
+            *known = settings;
+            let asking = view.exposed.iter().filter(|routed| routed.exposed.https.is_some());
+            cx.wakes.extend(asking.filter_map(|routed| member_of(&routed.exposed.route.key)));
+        }
+        Ok(())
     }
 }
 
 impl Unit for Zones {
-    fn decide(
-        &mut self,
-        seen: &Answers,
-        UnitContext { index, wakes, resources, .. }: &mut UnitContext<'_>,
-    ) -> Flow<NextCheck> {
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
         let mut zones = ZoneInfo::parse(listed);
-        zones.retain(|one| index.settings.config.domains.overlaps(&one.zone.name));
+        zones.retain(|one| cx.index.settings.config.domains.overlaps(&one.zone.name));
+        self.read_https(&zones, seen, cx)?;
+        let UnitContext { index, wakes, resources, .. } = cx;
         let before =
             index.memory.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
         index.memory.unlisted.remove(account);

@@ -236,6 +236,12 @@ pub(super) fn is_canary(metadata: &Meta) -> bool {
     is_true(metadata, CANARY)
 }
 
+/// Whether an annotation asks for a redirect to HTTPS. `None` if none says either.
+pub(super) fn redirects_to_https(metadata: &Meta) -> Option<bool> {
+    let all = metadata.annotations.iter().filter(|(key, _)| feature_of(key) == Some(Feature::HttpsRedirect));
+    all.map(|(_, value)| !Feature::HttpsRedirect.is_off(&value.trim().to_ascii_lowercase())).max()
+}
+
 /// Returns the annotations that ask for something that neither kflare nor its own `options` provide.
 pub(super) fn unenforced(metadata: &Meta, options: &Options) -> Option<Unenforced> {
     let mut found: BTreeMap<Feature, Vec<String>> = BTreeMap::new();
@@ -243,6 +249,10 @@ pub(super) fn unenforced(metadata: &Meta, options: &Options) -> Option<Unenforce
         let Some(feature) = feature_of(key) else { continue };
         let is_idle_canary =
             name_of(key).is_some_and(|name| name.starts_with(CANARY)) && !is_canary(metadata);
+        // The zone may redirect, so that has a Warning of its own.
+        if feature == Feature::HttpsRedirect {
+            continue;
+        }
         if !is_idle_canary && !feature.is_satisfied(&value.trim().to_ascii_lowercase(), options) {
             found.entry(feature).or_default().push(key.clone());
         }
@@ -374,7 +384,6 @@ impl Feature {
             )),
             Self::BackendCertificate => Some(format!("set {} to verify the backend", key::CA_POOL)),
             Self::HostHeader => Some(format!("set {}", key::HTTP_HOST_HEADER)),
-            Self::HttpsRedirect => Some("turn on Always Use HTTPS for the zone".to_owned()),
             Self::LargeUploads => {
                 Some(format!("Cloudflare refuses more than {UPLOAD_MEGABYTES_MAX} MB on Free and Pro"))
             }

@@ -26,3 +26,38 @@ pub(super) fn withhold(exposed: &mut Exposed, route: &Meta) {
     exposed.withheld.push((None, Some(warning(Scope::All, text))));
     exposed.has_added_restriction = route.annotations.contains_key(ADDED);
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn under_an_unknown_prefix_only_plain_names_restrict() {
+        for (key, value, restricts) in [
+            ("k8s.ngrok.com/traffic-policy", "google", true),
+            ("k8s.ngrok.com/modules", "compression,staff", true),
+            ("k8s.ngrok.com/modules", "compression", false),
+            ("k8s.ngrok.com/ip-policies", "office", true),
+            ("zalando.org/skipper-filter", "oauthTokeninfoAnyScope(\"uid\")", true),
+            ("zalando.org/skipper-filter", "compress()", false),
+            ("zalando.org/skipper-predicate", "ClientIP(\"10.0.0.0/8\")", true),
+            ("higress.io/auth-type", "basic", true),
+            ("higress.io/whitelist-source-range", "10.0.0.0/8", true),
+            ("higress.io/whitelist-source-range", "0.0.0.0/0", false),
+            ("bunkerweb.io/USE_AUTH_BASIC", "yes", true),
+            ("bunkerweb.io/USE_AUTH_BASIC", "no", false),
+            ("bunkerweb.io/www.example.com_REVERSE_PROXY_AUTH_REQUEST", "/login", true),
+            ("prometheus.io/scheme", "https", false),
+            ("example.com/policy", "gold", false),
+            ("example.com/author", "me", false),
+            ("example.com/skip-auth", "true", false),
+            ("example.com/cors-whitelist", "example.org", false),
+            ("checksum/oauth-secret", "c0ffee", false),
+            ("cert-manager.io/cluster-issuer", "letsencrypt", false),
+        ] {
+            let mut route = Meta::default();
+            route.annotations.insert(key.to_owned(), value.to_owned());
+            assert_eq!(!keys(&route).is_empty(), restricts, "{key}: {value}");
+        }
+    }
+}

@@ -8,7 +8,7 @@ use kinds::{Reason, Resource, names};
 
 use super::directory::Resources;
 use super::rules::{self, Withheld, add_notices};
-use super::{refusals, unserved};
+use super::{https, refusals, unserved};
 use crate::dns::tunnel_target;
 use crate::model::finding::{Impact, Scope, Step};
 use crate::model::{Event, MemberId, RouteKey};
@@ -161,6 +161,7 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
     add_tunnels(facts, &mut view, all);
     let mut resolved = unserved::Resolved::new();
     for Routed { exposed, .. } in &view.exposed {
+        https::add(facts, exposed);
         push(resolved.entry(exposed.route.key.member()).or_default(), exposed);
     }
     for (key, stored, _) in objects {

@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use crate::model::MemberId;
 use crate::model::finding::Step;
+use crate::routing::model::https::HttpsCause;
 use crate::routing::model::{Exposed, PathOutcome};
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::gateway::preview::refusal;
@@ -74,6 +75,18 @@ impl Manifest<'_> {
         results.any(|exposed| exposed.hosts.as_ref().is_some_and(|hosts| hosts.contains(host)))
     }
 
+    /// Whether the route does nothing but redirect a host that another route serves.
+    fn only_asks_for_https(&self, facts: &Facts, host: &str) -> bool {
+        let redirects = |exposed: &&Exposed| {
+            exposed
+                .https
+                .as_ref()
+                .is_some_and(|request| request.by == HttpsCause::Redirect && request.hosts.contains(host))
+        };
+        facts.hosts.get(host).is_some_and(|named| !named.routes.is_empty())
+            && self.resolved.get(&self.id()).is_some_and(|all| all.iter().any(redirects))
+    }
+
     pub(super) fn add(&self, facts: &mut Facts) {
         let (id, parents) = (self.id(), (self.source.references)(self.object, GATEWAY));
         if self.object.is_deleting() {
@@ -102,6 +115,8 @@ impl Manifest<'_> {
                     continue;
                 }
                 Situation::RefusedByGateway(health) => (health, Asks::for_paths(paths)),
+                // The zone redirects in place of such a route, or its Warning says that it does not.
+                Situation::NoRule if self.only_asks_for_https(facts, host) => continue,
                 Situation::NoRule => {
                     let Some((health, asks)) = self.explain(facts, host, paths) else { continue };
                     let class =

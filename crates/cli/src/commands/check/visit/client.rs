@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use bytes::Bytes;
-use harness::edge::{EDGE_PATH, RAY_SUFFIX};
+use harness::edge::{EDGE_PATH, RAY_SUFFIX, SCHEME_HEADER};
 use http::header::USER_AGENT;
 use http::{HeaderMap, Request};
 use hyper_util::client::proxy::matcher::Matcher;
@@ -128,7 +128,11 @@ impl Client {
             }
             Edge::Sandbox(transport) => {
                 let path = format!("{EDGE_PATH}{}{}", url.host_str().unwrap_or_default(), url.path());
-                let request = Request::get(path).header(USER_AGENT, AGENT).body(Bytes::new());
+                let mut request = Request::get(path).header(USER_AGENT, AGENT);
+                if url.scheme() == "http" {
+                    request = request.header(SCHEME_HEADER, "http");
+                }
+                let request = request.body(Bytes::new());
                 let sent = transport.clone().oneshot(request.map_err(|error| unreachable(&error))?).await;
                 let (head, _) = sent.map_err(|error| unreachable(&error))?.into_parts();
                 (head.status, head.headers)

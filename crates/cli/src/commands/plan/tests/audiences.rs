@@ -271,7 +271,7 @@ fn host_ownership_gives_a_host_to_the_wildcard_of_another_namespace() {
         serve(world, &(namespace.to_owned() + "---\n" + &wildcard)).await;
         serve(world, &ingress(CLASS, "web", "").replace(HOST, "grafana.apps.example.com")).await;
         world.crash();
-        world.own_hosts();
+        world.set_host_ownership(plan::routing::model::HostOwnership::Namespace);
         expect![[r#"
             ! grafana.apps.example.com reaches another namespace
                   its visitors get Service proxy/web in place of default/web

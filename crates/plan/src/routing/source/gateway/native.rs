@@ -18,6 +18,7 @@ use super::rules::{self, Rule, RulePath};
 use super::{GATEWAYS, ROUTES, access, grant};
 use crate::dns::host::covers;
 use crate::model::finding::Scope;
+use crate::routing::model::https::{HttpsCause, HttpsRequest};
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::sources::key::forms;
 use crate::routing::model::{
@@ -168,6 +169,8 @@ struct HostListener {
     precedence: Precedence,
     /// Why the rules are closed on it.
     problem: Option<String>,
+    /// Whether the route is on any HTTP listener for the host.
+    allows_http: bool,
 }
 
 /// The hosts of a route on these Gateways, each with its listener.
@@ -177,7 +180,7 @@ fn hosts(
     topology: &Topology,
     exposed: &mut Exposed,
 ) -> BTreeMap<Option<String>, HostListener> {
-    let (mut hosts, mut shadowed) = (BTreeMap::new(), BTreeSet::new());
+    let (mut hosts, mut shadowed, mut plain) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
     for gateway in gateways {
         for one in attachments(route, gateway, topology) {
             if one.is_shadowed(gateway) {
@@ -188,12 +191,20 @@ fn hosts(
                 one.listener.more_specific(gateway).filter(|other| covers(one.host.as_deref(), other));
             exposed.isolated_hosts.extend(others.map(str::to_owned));
             let precedence = if one.listener.is_https() { Precedence::Https } else { Precedence::Http };
-            let listener = HostListener { precedence, problem: one.listener.filter_problem(gateway) };
+            let listener = HostListener {
+                precedence,
+                problem: one.listener.filter_problem(gateway),
+                allows_http: false,
+            };
+            if precedence == Precedence::Http {
+                plain.insert(one.host.clone());
+            }
             if hosts.get(&one.host).is_none_or(|best| listener < *best) {
                 hosts.insert(one.host, listener);
             }
         }
     }
+    hosts.iter_mut().for_each(|(host, listener)| listener.allows_http = plain.contains(host));
     for host in shadowed.into_iter().filter(|host| !hosts.contains_key(host)).flatten() {
         let text = format!(
             "host {host:?} is not served, because a listener with a more specific hostname gets its requests; attach the route to that listener"
@@ -255,7 +266,8 @@ fn add_rules(
             exposed.notice_about(scope, Blocking, Reason::RuleSkipped, why.clone());
         }
     }
-    for rule in rules {
+    exposed.https = https_request(rules, hosts);
+    for rule in rules.iter().filter(|rule| !rule.redirects_to_https) {
         let own = destination(exposed, rule, options);
         for (host, listener) in hosts {
             let closed =
@@ -291,6 +303,17 @@ fn add_rules(
             format!("the route is served without {}, which cloudflared does not support", ignored.join(", "));
         exposed.notice(Advisory, Reason::FieldIgnored, text);
     }
+}
+
+fn https_request(
+    rules: &[Rule],
+    hosts: &BTreeMap<Option<String>, HostListener>,
+) -> Option<Box<HttpsRequest>> {
+    if rules.iter().any(|rule| rule.redirects_to_https) {
+        return HttpsRequest::new(HttpsCause::Redirect, hosts.keys().flatten().cloned());
+    }
+    let only_https = hosts.iter().filter(|(_, listener)| !listener.allows_http);
+    HttpsRequest::new(HttpsCause::Listener, only_https.filter_map(|(host, _)| host.clone()))
 }
 
 /// Returns where a rule's requests go, and adds its Warnings.

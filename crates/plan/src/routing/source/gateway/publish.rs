@@ -19,6 +19,7 @@ use super::{GATEWAYS, ROUTES, access, filter, native, opt_out, rules};
 use crate::dns::host;
 use crate::dns::host::{covering, covers};
 use crate::model::finding::Scope;
+use crate::routing::model::https::{HttpsCause, HttpsRequest};
 use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{
@@ -227,6 +228,9 @@ pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Input
             origin,
         ));
     }
+    // cloudflared sends plain HTTP to these listeners too, so the Gateway's own redirect never applies.
+    let secure = listeners.iter().filter(|(_, listener)| listener.is_https());
+    exposed.https = HttpsRequest::new(HttpsCause::Listener, secure.map(|(host, _)| host.clone()));
     let lacks_origin =
         !listeners.is_empty() && exposed.exposures.iter().all(|one| one.service == UNAVAILABLE);
     if lacks_origin && exposed.standing == RouteState::Served && assignment.selection != Selection::Foreign {

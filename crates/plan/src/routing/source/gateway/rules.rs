@@ -130,6 +130,8 @@ pub(super) struct Rule {
     pub(super) ignored: Vec<String>,
     /// The Warning for a rule that splits its requests by weight.
     pub(super) unsplit: Option<String>,
+    /// Whether it does nothing but redirect to HTTPS, which the zone may do in its place.
+    pub(super) redirects_to_https: bool,
     has_invalid_path: bool,
 }
 
@@ -150,7 +152,7 @@ pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rul
             let why = format!(
                 "{at}.filters: cloudflared cannot redirect to HTTPS, so the rule has no effect; remove the rule, or the HTTPRoute if it has no other, and turn on Always Use HTTPS for the zone"
             );
-            rules.push(Rule { dropped: Some(why), ..Rule::default() });
+            rules.push(Rule { dropped: Some(why), redirects_to_https: true, ..Rule::default() });
             continue;
         }
         // One match is enough for a request, so those that need only a path are served as a rule of their own.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kinds::json::as_items;
 use kinds::names::ingress::BACKEND_PROTOCOL;
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
@@ -12,6 +13,7 @@ use super::paths::{self, PathError, PathNote, Syntax};
 use super::{SOURCE, status};
 use crate::dns::host;
 use crate::model::finding::Scope;
+use crate::routing::model::https::{HttpsCause, HttpsRequest, TLS_IGNORED};
 use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
@@ -52,16 +54,13 @@ impl<'a> ExposureBuilder<'a> {
     }
 
     fn done(mut self, metadata: &Meta) -> Exposed {
-        if !self.spec.tls.is_empty() {
-            let text = "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate";
-            self.exposed.notice(Advisory, Reason::TLSIgnored, text);
-        }
         for rule in &self.spec.rules {
             self.rule(rule);
         }
         if let Some(backend) = &self.spec.default_backend {
             self.default_backend(backend);
         }
+        self.note_https(metadata);
         annotations::warn_of_unknown(&mut self.exposed, metadata, &[]);
         if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
             self.exposed.notice(Blocking, Reason::AnnotationNotEnforced, unenforced);
@@ -75,6 +74,26 @@ impl<'a> ExposureBuilder<'a> {
             }
         }
         self.exposed
+    }
+
+    /// Notes the hosts that another controller would redirect to HTTPS.
+    fn note_https(&mut self, metadata: &Meta) {
+        let hosts = self.exposed.hosts.iter().flatten().cloned();
+        let has_certificate = |host: &String| {
+            self.spec.tls.iter().any(|entry| {
+                let names = as_items(&entry["hosts"]);
+                names.is_empty() || names.iter().any(|name| host::covers(name.as_str(), host))
+            })
+        };
+        let by = if self.spec.tls.is_empty() { HttpsCause::Redirect } else { HttpsCause::Certificate };
+        self.exposed.https = match foreign::redirects_to_https(metadata) {
+            Some(true) => HttpsRequest::new(by, hosts),
+            Some(false) => None,
+            None => HttpsRequest::new(by, hosts.filter(has_certificate)),
+        };
+        if self.exposed.https.is_none() && !self.spec.tls.is_empty() {
+            self.exposed.notice(Advisory, Reason::TLSIgnored, TLS_IGNORED);
+        }
     }
 
     fn rule(&mut self, rule: &Rule) {

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use kinds::{Key, Resource};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
 
 use crate::routing::model::{BackendPort, Role, Watched};
 
@@ -14,7 +13,7 @@ pub(super) struct Spec {
     pub(super) ingress_class_name: Option<String>,
     pub(super) default_backend: Option<Backend>,
     pub(super) rules: Vec<Rule>,
-    pub(super) tls: Vec<IgnoredAny>,
+    pub(super) tls: Vec<serde_json::Value>,
 }
 
 #[derive(Default, Deserialize)]

@@ -202,3 +202,48 @@ fn the_hosts_of_a_sandbox_are_never_asked_for_at_the_real_edge() {
         assert!(text.starts_with("Skipped no request was sent") && text.lines().count() == 1, "{text}");
     });
 }
+
+#[test]
+fn a_host_whose_route_asks_for_https_answers_plain_http_until_its_zone_redirects() {
+    use plan::trace::State;
+
+    use crate::commands::status::tests::{followed, read};
+
+    const HOST: &str = "shop.example.com";
+    const ROUTES_ONLY: &str =
+        "cf token permissions \"Account Settings Read,Cloudflare Tunnel Edit,Zone Read,DNS Edit\"";
+    let (mut certificate, mut redirect) =
+        (ingress(HOST, "web", &[("/", "Prefix")]), ingress(HOST, "web", &[("/", "Prefix")]));
+    certificate["spec"]["tls"] = json!([{"hosts": [HOST]}]);
+    redirect["metadata"]["annotations"] = json!({"nginx.ingress.kubernetes.io/force-ssl-redirect": "true"});
+    let mut zone = resource("Zone", "zone", &json!({"accountRef": {"name": "main"}, "name": "example.com"}));
+    zone["metadata"]["annotations"] = json!({"kflare.dev/adoption-policy": "adopt"});
+    let settings =
+        resource("ZoneSettings", "zone", &json!({"zoneRef": {"name": "zone"}, "alwaysUseHTTPS": true}));
+    let status = async |world: &World| {
+        let host = followed(&read(world, world.ways().0).await, HOST, None);
+        (host.state, format!("{host:?}").contains("answers plain HTTP"))
+    };
+    for route in [[certificate], [redirect]] {
+        with_runner("", async |runner| {
+            apply_all(&runner.world, &route);
+            perform(runner, "advance 2m").await;
+            assert_eq!(status(&runner.world).await, (State::Warning, true));
+            let text = visited(&runner.world, &[HOST]).await;
+            assert!(text.contains("Warning http://shop.example.com/: the host answers plain HTTP"), "{text}");
+            apply_all(&runner.world, &[zone.clone(), settings.clone()]);
+            perform(runner, "advance 2m").await;
+            assert_eq!(status(&runner.world).await, (State::Ok, false));
+        });
+        with_runner(ROUTES_ONLY, async |runner| {
+            apply_all(&runner.world, &route);
+            perform(runner, "cf set zone-settings example.com always_use_https=on\nadvance 2m").await;
+            assert_eq!(status(&runner.world).await, (State::Ok, true));
+            let text = visited(&runner.world, &[HOST]).await;
+            assert!(
+                text.contains("Passed http://shop.example.com/: plain HTTP is redirected to HTTPS (301"),
+                "{text}"
+            );
+        });
+    }
+}
