@@ -342,6 +342,9 @@ pub(crate) const YAML_RESPELLINGS_MAX: usize = 100;
 /// The size of the annotation with the summary of a host check. Each renewal of the Lease sends it again.
 pub const HOST_CHECK_BYTES_MAX: usize = 4_096;
 
+/// The number of Workers, Pages projects and buckets without a login whose addresses a host check reads. Each takes one call.
+pub(crate) const SITE_READS_MAX: usize = 50;
+
 /// The number of intervals for which a host check counts, so that one or two that fail change no verdict.
 pub const HOST_CHECK_INTERVALS: u64 = 3;
 

@@ -10,10 +10,12 @@
 //! repository. A rule without a source says so. `tests/sources` holds the edge to the facts of these sources.
 
 mod access;
+mod addresses;
 mod balancer;
 mod beside_api;
 mod dns;
 mod origin;
+mod plain_http;
 mod product;
 mod request;
 mod response;
@@ -38,7 +40,9 @@ use sandbox::serve::ResponseBody;
 use tower::Service;
 
 pub use self::access::Entry;
+pub(crate) use self::addresses::GivenAddress;
 pub use self::beside_api::{BesideApi, EDGE_PATH};
+pub use self::plain_http::SCHEME_HEADER;
 pub(crate) use self::request::EdgeRequest;
 pub use self::request::{BadRequest, host_of};
 pub use self::response::RAY_SUFFIX;
@@ -79,7 +83,9 @@ impl Edge {
             Ok(asked) => Route::walk(&self.kubernetes, &self.cloudflare, asked),
             Err(unasked) => Route::empty_route(End::Unasked(unasked)),
         };
-        response::response(&way, request::wants_json(request.headers()))
+        let mut response = response::response(&way, request::wants_json(request.headers()));
+        plain_http::redirect(&self.cloudflare, &way, request, &mut response);
+        response
     }
 }
 

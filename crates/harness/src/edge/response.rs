@@ -48,6 +48,7 @@ impl End {
             | Self::Circle { is_proxied: false, .. }
             | Self::DnsOnly
             | Self::Elsewhere
+            | Self::TurnedOff(_)
             | Self::Unsupported => 404,
             Self::NoTunnel(_)
             | Self::Deleted
@@ -102,6 +103,7 @@ impl End {
             Self::DnsOnly => "dns-only",
             Self::Elsewhere => "elsewhere",
             Self::Product(_) => "product",
+            Self::TurnedOff(_) => "turned-off",
             Self::NoPool => "no-pool",
             Self::Unhealthy => "unhealthy",
             Self::Unsupported => "unsupported",
@@ -158,6 +160,7 @@ impl Route {
                 format!("the record is proxied to {content}, which is not a tunnel: the sandbox cannot simulate that origin")
             }
             End::Product(product) => format!("a request would go to {product}, which the sandbox does not run"),
+            End::TurnedOff(product) => format!("{product} is not served at this address"),
             End::NoPool => "the load balancer has no enabled pool with an enabled origin".to_owned(),
             End::Unhealthy => format!("the load balancer has no healthy origin, and {content} fails its health check"),
             End::Unsupported => {

@@ -11,6 +11,7 @@ use sandbox::kubernetes::ApiServer;
 use serde_json::{Map, Value};
 
 use super::access::{self, Entry, Login};
+use super::addresses::GivenAddress;
 use super::balancer::Choice;
 use super::dns::Chain;
 use super::origin::{Missing, ServicePort, Target};
@@ -82,6 +83,8 @@ pub(crate) enum End {
     Elsewhere,
     /// The request leaves for the Worker, Pages project or R2 bucket that the text names.
     Product(String),
+    /// The host is an address of that Worker, Pages project or R2 bucket, which is turned off.
+    TurnedOff(String),
     /// The load balancer has no enabled pool with an enabled origin.
     NoPool,
     /// The load balancer has only an unhealthy origin left.
@@ -194,6 +197,7 @@ impl Route {
 
     /// Follows the request as if neither a login nor a health check could stop it.
     fn follow(&mut self, kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Result<(), End> {
+        self.find_given_address(cloudflare)?;
         let chain = self.find_record(cloudflare)?;
         self.find_login(cloudflare)?;
         self.find_product(cloudflare)?;
@@ -248,6 +252,18 @@ impl Route {
         }
         let is_accepted = as_items(member(access, "audTag")).iter().any(|tag| tag == audience);
         (!is_accepted).then_some(End::TokenRefused)
+    }
+
+    /// Ends the request if its host is an address that Cloudflare gives to a Worker, a Pages project or a bucket.
+    fn find_given_address(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
+        let Some(address) = GivenAddress::at(cloudflare, &self.asked.host) else { return Ok(()) };
+        if !address.is_on {
+            return Err(End::TurnedOff(address.product));
+        }
+        if address.passes_access {
+            self.login = Login::deciding(cloudflare, &address.account, &self.asked);
+        }
+        Err(End::Product(address.product))
     }
 
     /// Finds the host's record, and returns where it leads if the request reaches Cloudflare's proxy.

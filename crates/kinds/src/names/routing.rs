@@ -6,6 +6,8 @@ pub const RECORD_KIND: &str = "DNSRecord";
 pub const PUBLISHER_KIND: &str = "DNSPublisher";
 /// The kind that manages a tunnel's entire list of rules.
 pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
+/// The kind that can make a zone redirect to HTTPS.
+pub const SETTINGS_KIND: &str = "ZoneSettings";
 /// The kind that an IngressClass may reference in `spec.parameters`.
 pub const PARAMETERS_KIND: &str = "Tunnel";
 /// The kind that answers for a host in place of its records.
@@ -24,6 +26,12 @@ pub const GROUP_KIND: &str = "AccessGroup";
 pub const PROVIDER_KIND: &str = "AccessIdentityProvider";
 /// The kind that sends some paths of a host to a Worker.
 pub const WORKER_ROUTE_KIND: &str = "WorkerRoute";
+/// The kind that has an address at `workers.dev`.
+pub const WORKER_KIND: &str = "WorkerScript";
+/// The kind that has an address at `pages.dev`.
+pub const PAGES_KIND: &str = "PagesProject";
+/// The kind that has an address at `r2.dev`.
+pub const BUCKET_KIND: &str = "R2Bucket";
 
 /// The value of `controller` in an IngressClass and in an ownership TXT record.
 pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";

@@ -134,7 +134,10 @@ impl HostWatch {
             ..HostCheck::default()
         };
         // The facts are taken again, so that they are no older than what was read.
-        let (checked, is_new) = checks.conclude(&self.facts(), &live, summary);
+        let mut facts = self.facts();
+        live.give_addresses(&mut facts);
+        let (checked, is_new) = checks.conclude(&facts, &live, summary);
+        drop(facts);
         let (checked, is_answered) = (Arc::new(checked), live.is_answered());
         drop(live);
         tracing::debug!(calls, findings = checked.findings.len(), "checked the hosts");

@@ -6,7 +6,9 @@ use cf_api::budget::Class;
 use cf_api::error::{ApiError, Class as ErrorClass};
 use cf_api::token::Secret;
 use kinds::Key;
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, POOL_KIND, PUBLISHER_KIND};
+use kinds::names::routing::{
+    APPLICATION_KIND, BUCKET_KIND, PAGES_KIND, PARAMETERS_KIND, POOL_KIND, PUBLISHER_KIND, WORKER_KIND,
+};
 use plan::model::{CredId, MemberId, Read, ReadFault, ReadResponse, ReadTarget, unexpected_response};
 use plan::routing::model::{DefaultTunnelAccess, RoutingConfig, account_kind, zone_kind};
 use plan::trace::Facts;
@@ -61,6 +63,12 @@ impl<'c> HostReader<'c> {
     /// Adds the hosts of a cluster.
     pub(crate) fn add_hosts(&mut self, facts: &Facts) {
         self.wanted.add(facts);
+        self.wanted.add_sites(facts);
+    }
+
+    /// Adds the Workers, Pages projects and buckets that an edit changes.
+    pub(crate) fn add_changed_sites(&mut self, before: &Facts, after: &Facts) {
+        self.wanted.add_changed_sites(before, after);
     }
 
     /// Adds the zones below the wildcards of its applications.
@@ -76,6 +84,9 @@ impl<'c> HostReader<'c> {
                 Ok((TokenSource::Flag(token), used)) => Ok((flag_token(), token, used)),
                 Ok((TokenSource::Account(place), used)) => {
                     let access = gather::access(place, &self.context.credentials, Instant::now()).await;
+                    if access.is_err() && used.has_only_sites {
+                        continue;
+                    }
                     access.map(|access| (access.cred, access.token, used)).map_err(|hold| hold.message)
                 }
                 Err(why) => Err(why),
@@ -95,6 +106,8 @@ impl<'c> HostReader<'c> {
             Some((other, _)) => {
                 other.tunnels.append(&mut used.tunnels);
                 other.applications.append(&mut used.applications);
+                other.accounts.append(&mut used.accounts);
+                other.has_only_sites &= used.has_only_sites;
                 other.has_pools |= used.has_pools;
                 other.has_default_tunnel |= used.has_default_tunnel;
             }
@@ -279,8 +292,19 @@ fn sources(state: &State, routing: Option<&RoutingConfig>) -> Vec<Result<(TokenS
         }
         Some(DefaultTunnelAccess::Unsaid) | None => {}
     }
-    let of_accounts = accounts.into_iter().filter_map(|(key, used)| {
+    for site in [WORKER_KIND, PAGES_KIND, BUCKET_KIND].into_iter().flat_map(|kind| cache.all(kind)) {
+        if cache.external_id(site.kind, &site.key).is_some()
+            && let Some(account) = cache.account_of(&site)
+        {
+            accounts.entry(account).or_insert(Credential { has_only_sites: true, ..Credential::default() });
+        }
+    }
+    let of_accounts = accounts.into_iter().filter_map(|(key, mut used)| {
         let place = gather::place(cache, kinds::kind(account_kind())?, &key);
+        if place.is_err() && used.has_only_sites {
+            return None;
+        }
+        used.accounts.insert(key.name.to_string());
         Some(place.map(|place| (Credential { account: place.account.clone(), ..used }, place)))
     });
     all.extend(of_accounts.map(|found| found.map(|(used, place)| (TokenSource::Account(place), used))));

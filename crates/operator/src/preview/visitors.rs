@@ -7,7 +7,7 @@ use std::sync::{Arc, LazyLock};
 use cf_api::budget::Class;
 use kinds::names::routing::{GROUP_KIND, POLICY_KIND};
 use kube::Client;
-use plan::model::{MemberId, Request, Write};
+use plan::model::{MemberId, Part, Request, Write};
 use plan::routing::index::TunnelSource;
 use plan::routing::model::DefaultTunnelAccess;
 use plan::trace::live::Live;
@@ -87,12 +87,15 @@ impl Ended {
         Self { facts, context, overlay, count }
     }
 
+    fn cloudflare_writes(&self) -> impl Iterator<Item = Part> + use<> {
+        let acts = self.overlay.acts().into_iter();
+        acts.filter(|act| matches!(act.request, Request::Cloudflare { .. })).flat_map(|act| act.parts)
+    }
+
     /// Returns the resources whose objects the dry run has changed, and the updated policies and groups with their IDs.
     fn written(&self) -> (BTreeSet<MemberId>, Vec<(MemberId, String)>) {
         let (mut written, mut policies) = (BTreeSet::new(), Vec::new());
-        let writes =
-            self.overlay.acts().into_iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
-        for part in writes.flat_map(|act| act.parts) {
+        for part in self.cloudflare_writes() {
             if let (Write::Update(id, _), POLICY_KIND | GROUP_KIND) = (part.write, part.member.kind) {
                 policies.push((part.member.clone(), id));
             }
@@ -108,8 +111,11 @@ impl Ended {
         let (earlier, mut reader) = (self.count.get(), HostReader::new(&self.context));
         let interruptions = self.overlay.interruptions();
         let clusters = [shared(before, config), Arc::clone(&self.context.shared)];
-        let facts = [&facts_of(&clusters[0], &clusters[1]), &*self.facts];
-        for facts in facts {
+        let [mut old, mut new] = clusters.each_ref().map(|cluster| facts_of(cluster, &clusters[1]));
+        reader.add_changed_sites(&old, &new);
+        old.add_sites_of(&new);
+        new.add_sites_of(&old);
+        for facts in [&old, &new] {
             reader.add_hosts(facts);
             reader.add_wildcards(facts);
         }
@@ -119,7 +125,13 @@ impl Ended {
         let mut live =
             [reader.read(View::Before(&self.overlay)).await, reader.read(View::After(&self.overlay)).await];
         let (written, policies) = self.written();
-        live[1].add_side_effects(facts[0], facts[1], &written);
+        live[1].add_side_effects(&old, &new, &written);
+        for part in self.cloudflare_writes() {
+            live[1].add_site_write([&old, &new], &part.member, &part.write);
+        }
+        live[0].give_addresses(&mut old);
+        live[1].give_addresses(&mut new);
+        let facts = [&old, &new];
         let [before, after] = [0, 1].map(|at| Moment { facts: facts[at], live: &live[at] });
         let flags = config.routing.as_ref().and_then(|routing| routing.flags.as_ref());
         let has_default_tunnel =

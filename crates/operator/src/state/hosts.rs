@@ -83,8 +83,8 @@ impl State {
     pub(crate) fn take_host_check(&mut self, result: &Arc<Checked>, is_answered: bool) {
         let (Some(last), Some(summary)) = (&mut self.host_check, &result.summary) else { return };
         let is_same = last.result.summary.as_ref().is_some_and(|before| {
-            (&before.zones, &before.tunnels, &last.result.findings)
-                == (&summary.zones, &summary.tunnels, &result.findings)
+            (&before.zones, &before.tunnels, &before.sites, &last.result.findings)
+                == (&summary.zones, &summary.tunnels, &summary.sites, &result.findings)
         });
         (last.result, last.changes) = (Arc::clone(result), last.changes + u64::from(!is_same));
         (last.gauges.interval_seconds, last.gauges.unread) = (summary.interval_seconds, summary.unread.len());

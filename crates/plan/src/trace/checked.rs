@@ -10,6 +10,7 @@ use kinds::hooks::domain_name::is_below;
 use serde::{Deserialize, Serialize};
 
 use super::result::{Health, Link, State, link_at};
+use super::site::SeenSite;
 use crate::limits::{HOST_CHECK_BYTES_MAX, HOST_CHECK_INTERVALS};
 use crate::model::finding::{Finding, Impact, Step};
 use crate::model::{Event, MemberId};
@@ -77,6 +78,9 @@ pub struct HostCheck {
     /// The same for the tunnels, by ID.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub tunnels: BTreeMap<String, TunnelState>,
+    /// The Workers, Pages projects and buckets that have an open address. Those that bypass a login come first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub sites: Vec<SeenSite>,
     /// The number of its Warnings, including those that got no Event.
     pub findings: usize,
     /// Whether the lists were cut to fit into the annotation.
@@ -95,6 +99,11 @@ impl HostCheck {
                 return text;
             }
             if stored.skipped.take().is_some() {
+                continue;
+            }
+            // Without the others, no verdict on a login changes.
+            if let Some(site) = stored.sites.pop() {
+                stored.truncated |= site.bypasses_login;
                 continue;
             }
             stored.truncated = true;

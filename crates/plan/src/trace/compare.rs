@@ -81,7 +81,9 @@ fn differences(facts: &Facts, host: &str, declared: &Trace, actual: &Trace) -> V
         _ => !is_explained && outages.iter().all(|(step, _)| *step != found.finding.step),
     };
     let is_certain = actual.entry != Entry::Unknown
-        && (actual.entry < Entry::Login || actual.access == actual.entry.access() || host.starts_with('*'));
+        && (actual.entry < Entry::Login
+            || actual.own_access() == actual.entry.access()
+            || host.starts_with('*'));
     let entry = (actual.entry != declared.entry && is_certain).then_some(actual.entry);
     let mut all = Vec::new();
     for link in &actual.links {

@@ -10,13 +10,16 @@ use super::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domai
 use super::health::Standing;
 use super::result::{Health, Link, State};
 use super::way::{Instead, Reported, Through, Way};
-use super::{balancer, zone};
+use super::{balancer, site_addresses, zone};
 use crate::model::MemberId;
 use crate::model::finding::{Impact, Step};
 use crate::routing::index::TunnelSource;
 
 /// Returns the links from the zone to the tunnel or the origin.
 pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
+    if facts.is_site_address(host) {
+        return site_addresses::way(facts, host);
+    }
     let none = HostFacts::default();
     let with_record = facts.covering(host).find(|(_, named)| {
         !named.records.is_empty()

@@ -14,6 +14,7 @@ use super::policies::Admission;
 use super::result::{Health, Link, State};
 use super::rule::{Rule, Unserved};
 use super::services::Backends;
+use super::site::{Site, SiteId};
 use super::warnings::{Warning, Warnings};
 use crate::dns::host::covering;
 use crate::model::MemberId;
@@ -81,6 +82,13 @@ pub struct Facts {
     pub(super) routes: BTreeMap<MemberId, Box<Route>>,
     pub(super) backends: Backends,
     pub(super) private: Vec<PrivateRoute>,
+    pub(super) sites: BTreeMap<SiteId, Site>,
+    /// The site of each Worker, project and bucket, and of each of their custom domains and routes.
+    pub(super) site_of: BTreeMap<MemberId, SiteId>,
+    /// The open addresses of the sites, which are hosts too.
+    pub(super) addresses: BTreeMap<String, SiteId>,
+    /// The subdomain at `workers.dev` of each CloudflareAccount, if an application shows it.
+    pub(super) subdomains: BTreeMap<String, String>,
     /// The objects that are being deleted, and so no longer ask for their hosts.
     pub(super) deleted: BTreeSet<MemberId>,
     /// The objects that `kflare.dev/reconcile-at` does not wake.
@@ -109,6 +117,8 @@ pub(super) struct HostFacts {
     pub(super) unserved: Vec<Unserved>,
     /// The HTTPRoutes that a published Gateway serves.
     pub(super) published: Vec<Arc<PublishedRoute>>,
+    /// Set if a route asks for HTTPS, with what the operator says about plain HTTP.
+    pub(super) https: Option<Box<Health>>,
     /// Set if a route asks a Gateway of kflare for it in vain. That is no outage, because any namespace can do so.
     pub(super) refusal: Option<Box<str>>,
 }
@@ -363,7 +373,7 @@ impl Facts {
     pub fn names(&self) -> impl Iterator<Item = &str> {
         let public = self.hosts.iter().filter(|(name, host)| host.is_listed && *name != ANY);
         let all = public.map(|(name, _)| name).chain(self.private.iter().map(|route| &route.address));
-        BTreeSet::from_iter(all.map(String::as_str)).into_iter()
+        BTreeSet::from_iter(all.chain(self.addresses.keys()).map(String::as_str)).into_iter()
     }
 
     /// Counts the hosts for which a tunnel has a rule.
@@ -415,7 +425,7 @@ impl Facts {
         }
     }
 
-    /// The objects that serve a host, have a rule for it or cover it with their login.
+    /// The objects that serve a host, have a rule for it or cover it with their login, and the sites behind it.
     pub(super) fn on_way(&self, host: &str) -> BTreeSet<&MemberId> {
         let mut objects = BTreeSet::new();
         for named in self.matching(host) {
@@ -424,6 +434,9 @@ impl Facts {
             objects.extend(named.applications.iter().map(|(_, application)| &application.id));
             objects.extend(named.workers.iter().filter_map(|route| route.link.object.as_ref()));
         }
+        let attached = objects.iter().filter_map(|object| self.site_of.get(*object));
+        let sites = attached.chain(self.addresses.get(host)).filter_map(|id| self.sites.get(id));
+        objects.extend(Vec::from_iter(sites.map(|site| &site.object)));
         objects
     }
 

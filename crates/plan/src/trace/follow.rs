@@ -12,7 +12,7 @@ use super::result::{Access, Health, Host, Link, Outcome, State, Trace};
 use super::rule::Doubt;
 use super::tracer::{Followed, Tracer};
 use super::unwritten::Unwritten;
-use super::{private, unserved};
+use super::{login_gap, private, unserved};
 use crate::model::finding::{Entry, Step};
 
 /// Says what a visitor gets at one path of a host, or at all of them, and who may enter.
@@ -56,6 +56,7 @@ impl<'f> Follower<'f> {
         if !private::covers(facts, name) || facts.covering(name).any(|(_, named)| named.is_listed) {
             let tracer = Tracer::new(facts, live, name);
             all = tracer.paths(None);
+            login_gap::mark(&tracer, &mut all, false);
             public = Some(Public::new(tracer, &all));
         }
         let follower = Self { facts, name, public };
@@ -65,8 +66,12 @@ impl<'f> Follower<'f> {
 
     /// Follows the path of one URL.
     pub(super) fn at(&self, url: &str) -> Host {
-        let followed = self.public.as_ref().map(|public| public.tracer.paths(Some(url)));
-        self.verdict(followed.unwrap_or_default(), Some(url))
+        let mut followed = Vec::new();
+        if let Some(Public { tracer, .. }) = &self.public {
+            followed = tracer.paths(Some(url));
+            login_gap::mark(tracer, &mut followed, true);
+        }
+        self.verdict(followed, Some(url))
     }
 
     fn verdict(&self, followed: Vec<Followed>, url: Option<&str>) -> Host {
@@ -112,7 +117,8 @@ impl<'f> Public<'f> {
         Self {
             access: overall(all.iter().map(|followed| followed.trace.access)),
             entry: all.iter().map(|followed| followed.trace.entry).min().unwrap_or(Entry::Unknown),
-            denies_all: all.iter().all(|followed| followed.login.lacks_policy),
+            // Such a login is the only way to close the address of a Pages project.
+            denies_all: !tracer.way.is_site_address && all.iter().all(|followed| followed.login.lacks_policy),
             is_standby,
             unwritten,
             tracer,

@@ -15,6 +15,7 @@ use super::compare::{Difference, compare};
 use super::facts::{Connector, Facts, Tunnel, ZoneState};
 use super::live::{Live, TunnelStatus, digest};
 use super::result::Host;
+use super::site::{Product, SeenSite};
 use crate::limits::{FINDING_HOSTS_MAX, HOST_CHECK_EVENTS_MAX, HOST_CHECK_SHARE};
 use crate::model::finding::{Finding, Impact, Scope, Step};
 use crate::model::{Event, MemberId};
@@ -27,6 +28,8 @@ enum Seen {
     /// A tunnel's ID and state.
     Tunnel(String, TunnelState),
     Host(Box<Difference>, String),
+    /// A site with an open address.
+    Site(Box<SeenSite>),
 }
 
 /// What the checks of one leader remember.
@@ -69,8 +72,10 @@ impl HostChecks {
                 Seen::Zone(name, state) => drop(summary.zones.insert(name.clone(), state.clone())),
                 Seen::Tunnel(id, state) => drop(summary.tunnels.insert(id.clone(), *state)),
                 Seen::Host(difference, host) => differences.entry(difference).or_default().push(host.clone()),
+                Seen::Site(site) => summary.sites.push(SeenSite::clone(site)),
             }
         }
+        summary.sites.sort_by_key(|site| !site.bypasses_login);
         let findings = events(differences);
         summary.findings = findings.iter().filter(|(_, event)| !event.normal).count() + unconfirmed;
         summary.unread.extend(live.unread.iter().cloned());
@@ -90,14 +95,20 @@ impl HostChecks {
             self.declared.push(digest);
             before.binary_search(&digest).is_ok()
         };
-        let (mut observed, mut zones) = (Observed::new(), BTreeMap::new());
+        let (mut observed, mut zones, mut bypassing) = (Observed::new(), BTreeMap::new(), BTreeSet::new());
         for name in facts.names() {
             let comparison = compare(facts, live, name);
             let is_settled = is_settled(digest_of(&comparison.declared));
+            bypassing
+                .extend(comparison.live.paths.into_iter().filter_map(|trace| Some(trace.login_gap?.site)));
             let seen =
                 comparison.differences.into_iter().map(|one| Seen::Host(Box::new(one), name.to_owned()));
             observed.extend(seen.map(|seen| (seen, is_settled)));
             zones.extend(live.zone_of(name).map(|zone| (&zone.name, &zone.facts.state)));
+        }
+        for site in live.seen_sites(facts).into_iter().filter(|site| site.is_open || site.has_previews) {
+            let site = SeenSite { bypasses_login: bypassing.contains(&site.id), ..site };
+            observed.push((Seen::Site(Box::new(site)), true));
         }
         for (name, state) in zones {
             let mut declared = facts.zones.get(name).into_iter().flatten().peekable();
@@ -135,7 +146,8 @@ fn digest_of(host: &Host) -> u64 {
         let links = trace.links.iter().map(|link| {
             (link.step, &link.name, (link.step != Step::Service).then_some(link.health.state as u8))
         });
-        (&trace.path, trace.entry, trace.access as u8, Vec::from_iter(links))
+        let login_gap = trace.login_gap.as_ref().map(|gap| &gap.message);
+        (&trace.path, trace.entry, trace.access as u8, Vec::from_iter(links), login_gap)
     });
     digest((&host.name, Vec::from_iter(paths)))
 }
@@ -146,17 +158,22 @@ impl Seen {
             Self::Zone(_, state) => state != ZoneState::Active.name(),
             Self::Tunnel(_, state) => *state != TunnelState::Connected,
             Self::Host(difference, _) => difference.finding.impact != Impact::Advice,
+            Self::Site(_) => false,
         }
     }
 
     /// Whether a read that would have shown it may have failed.
     fn is_hidden(&self, live: &Live) -> bool {
         let mut failed = if live.is_answered() { [].iter() } else { live.unread.iter() };
-        failed.any(|unread| match self {
-            Self::Zone(..) => unread.step == Step::Zone,
-            Self::Tunnel(..) => unread.zone.is_none(),
-            Self::Host(_, host) => unread.concerns(host),
-        })
+        match self {
+            Self::Zone(..) => failed.any(|unread| unread.step == Step::Zone),
+            Self::Tunnel(..) => failed.any(|unread| unread.zone.is_none()),
+            Self::Host(difference, host) => {
+                failed.any(|unread| unread.concerns(host))
+                    || Product::of(difference.object.kind).is_some() && live.has_unread_sites()
+            }
+            Self::Site(site) => live.site(&site.id).is_none(),
+        }
     }
 }
 

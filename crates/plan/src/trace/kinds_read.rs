@@ -49,8 +49,7 @@ mod tests {
             "type": "A", "name": "a.example.com", "hostname": "a.example.com", "domain": "a.example.com", "network": "10.0.0.0/8",
             "pattern": "a.example.com/*", "tunnelRef": { "name": "edge" },
         });
-        let resource =
-            Resource { spec, status: json!({ "subdomain": "a.pages.dev" }), ..Resource::default() };
+        let resource = Resource { spec, ..Resource::default() };
         for kind in kinds::KINDS {
             let details = ResourceFacts::of(kind, &Key::default(), &resource).map(|facts| facts.details);
             // A publisher's hosts reach the trace apart from its resource.

@@ -215,7 +215,7 @@ pub(super) fn of_admission(
             login.lacks_policy = !application.has_policy || admission.locks_out();
             login.unmeetable.clone_from(&admission.unmeetable);
             login.advice = missing_bypass(context, application);
-            if context.host.starts_with('*') && context.audiences.is_none() {
+            if context.way.has_deeper_names(context.host) && context.audiences.is_none() {
                 remark = "its wildcard covers one level of names, but that of DNS covers all";
                 login.access = Access::Partial;
             }

@@ -11,6 +11,7 @@
 //! | Link | One step of one request, with its health. A [`Trace`] is the links of one request |
 //! | Outage | A health with which visitors get an error. A host is *down* if one of its links has one |
 //! | Doubt | A suspected outage. It is a warning, which the user can settle |
+//! | Site | A Worker, a Pages project or a bucket. Each open address that Cloudflare gives to it is a host |
 //! | Declared, live | Known from the cluster, or just read from Cloudflare |
 //! | Notice, report | A Warning about a route that follows from its manifest, or that the operator has published |
 //! | Unserved | An object that names a host, but has no rule for what it asks |
@@ -20,7 +21,7 @@
 //! 1. [`ResourceFacts`] reduces one resource to what the trace needs. The operator keeps these in its cache.
 //! 2. [`declared`] combines them with the routes and their Warnings into [`Facts`], indexed by hostname.
 //! 3. The `tracer` passes each request through the `zone`, the `balancer` or the `dns` records, the `login`, the `worker` routes and
-//!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten`, and gives the verdict on the host.
+//!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten` and the `login_gap` of its site, and gives the verdict on the host.
 //! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
 //!    [`HostChecks`], whose result returns to step 2. An [`Edit`] follows each host before and after a dry run.
 //!    [`Targets`] chooses the URLs that a real request can confirm.
@@ -48,6 +49,7 @@ mod host_check;
 mod kinds_read;
 pub mod live;
 mod login;
+mod login_gap;
 mod matcher;
 mod policies;
 mod private;
@@ -56,6 +58,8 @@ mod resource;
 mod result;
 mod rule;
 mod services;
+mod site;
+mod site_addresses;
 mod strangers;
 mod summary;
 mod targets;
@@ -82,6 +86,7 @@ pub use self::kinds_read::is_read;
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;
+pub use self::site::SeenSite;
 pub use self::summary::{HostState, Summary};
 pub use self::targets::{Promise, Skip, Target, Targets};
 pub use self::tunnel::{connector_link, tunnel_link};

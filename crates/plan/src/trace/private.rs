@@ -23,7 +23,7 @@ impl Facts {
     /// Whether anything names or covers a host.
     #[must_use]
     pub fn knows(&self, host: &str) -> bool {
-        self.covering(host).next().is_some() || covers(self, host)
+        self.covering(host).next().is_some() || covers(self, host) || self.site_at(host).is_some()
     }
 }
 
@@ -81,5 +81,6 @@ fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
         is_exact: false,
         end: End::Unknown,
         admission: String::new(),
+        login_gap: None,
     }
 }

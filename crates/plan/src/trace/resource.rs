@@ -13,9 +13,10 @@ use kinds::names::routing::{
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
-use super::facts::{Zone, ZoneState, is_attachment, is_site};
+use super::facts::{Zone, ZoneState, is_attachment};
 use super::health::{Problem, Standby, Standing};
 use super::policies::{Policies, Policy};
+use super::site::{Product, SiteResource};
 use super::strangers::{LoginMethod, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
@@ -35,7 +36,12 @@ pub struct ResourceFacts {
 pub(super) enum Details {
     /// Only its health matters, to the resources that wait for it.
     Other,
-    Zone(String, Box<Zone>),
+    Zone {
+        name: Box<str>,
+        /// The name of its CloudflareAccount.
+        account: Box<str>,
+        zone: Box<Zone>,
+    },
     Record(Record),
     Tunnel(Box<Tunnel>),
     Configuration(Box<Configuration>),
@@ -48,8 +54,8 @@ pub(super) enum Details {
     Provider(Option<String>, LoginMethod),
     /// A custom domain or a Worker route.
     Attachment(Box<Attachment>),
-    /// A Worker or a Pages project, with another address at which it is public.
-    Site(String),
+    /// A Worker, a Pages project or a bucket.
+    Site(Box<SiteResource>),
     /// A private route, with its network or hostname.
     Private(Box<Private>),
 }
@@ -162,6 +168,8 @@ pub(super) enum PoolOrigin {
 pub(super) struct Application {
     /// Those that it should have, and those that it had in Cloudflare when it was last read.
     pub(super) addresses: BTreeSet<String>,
+    /// The name of its CloudflareAccount.
+    pub(super) account: String,
     pub(super) audience: Option<String>,
     pub(super) policies: Policies,
     pub(super) is_open_on_purpose: bool,
@@ -175,16 +183,16 @@ pub(super) struct Attachment {
     pub(super) path: Option<String>,
     /// Whether that pattern starts with `http://`, and so matches no request over HTTPS.
     pub(super) is_http_only: bool,
-    pub(super) site: Option<Site>,
-    /// Whether Cloudflare creates the host's record.
-    pub(super) has_record: bool,
+    pub(super) site: Option<SiteRef>,
+    /// Set unless it is a Pages domain, which also is the only one whose record Cloudflare does not create.
+    pub(super) zone: Option<Key>,
     pub(super) is_attached: bool,
     pub(super) is_disabled: bool,
 }
 
 /// The Worker, project or bucket behind a custom domain or a Worker route.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Site {
+pub(super) enum SiteRef {
     Resource(MemberId),
     Named(String),
 }
@@ -303,9 +311,11 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         }
         GROUP_KIND => Details::Group(id(), Box::new(Rules::read(spec, namespace))),
         PROVIDER_KIND => Details::Provider(id(), LoginMethod::read(spec)),
-        name if name == zone_kind() => {
-            Details::Zone(canonical(as_text(&spec["name"])), Box::new(zone(resource)))
-        }
+        name if name == zone_kind() => Details::Zone {
+            name: canonical(as_text(&spec["name"])).into(),
+            account: as_text(&spec["accountRef"]["name"]).into(),
+            zone: Box::new(zone(resource)),
+        },
         _ if kind.overrides_records => Details::Balancer(Box::new(balancer(resource))),
         _ if is_attachment(kind) => Details::Attachment(Box::new(attachment(kind, resource, host()?))),
         _ if kind.hooks.tenancy.reach.is_some() => Details::Private(Box::new(Private {
@@ -313,15 +323,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
             tunnel: target(kind, resource, PARAMETERS_KIND),
             virtual_network: resource.spec_str("/virtualNetworkRef/name").map(str::to_owned),
         })),
-        _ => {
-            let is_public = spec["workersDev"] == true || spec["previewsEnabled"] == true;
-            let address = resource.status_str("/subdomain").or(is_public.then_some("workers.dev"));
-            let address = address?;
-            if !is_site(kind) {
-                return None;
-            }
-            Details::Site(address.to_owned())
-        }
+        name => Details::Site(Box::new(SiteResource::of(Product::of(name)?, kind, resource))),
     })
 }
 
@@ -410,6 +412,7 @@ fn application(resource: &Resource) -> Application {
     let addresses = destinations.chain([&resource.spec["domain"]]).chain(stored).filter_map(Value::as_str);
     Application {
         addresses: addresses.map(str::to_ascii_lowercase).collect(),
+        account: as_text(&resource.spec["accountRef"]["name"]).to_owned(),
         audience: resource.status_str("/aud").map(str::to_owned),
         policies: Policies::of(resource),
         is_open_on_purpose: resource.annotation(names::OPEN_LOGIN) == Some("true"),
@@ -420,8 +423,8 @@ fn application(resource: &Resource) -> Application {
 fn attachment(kind: &Kind, resource: &Resource, host: String) -> Attachment {
     let mut references = kind.references.iter().filter(|reference| reference.kind != zone_kind());
     let site = references.find_map(|reference| match reference.plain_name(resource) {
-        Some(name) => Some(Site::Named(name.to_owned())),
-        None => Some(Site::Resource(MemberId {
+        Some(name) => Some(SiteRef::Named(name.to_owned())),
+        None => Some(SiteRef::Resource(MemberId {
             kind: reference.kind,
             key: reference.targets(resource).next()?.1,
         })),
@@ -435,7 +438,7 @@ fn attachment(kind: &Kind, resource: &Resource, host: String) -> Attachment {
         path,
         is_http_only: as_text(&resource.spec["pattern"]).starts_with("http://"),
         site,
-        has_record: target(kind, resource, zone_kind()).is_some(),
+        zone: target(kind, resource, zone_kind()),
         is_attached: kind.shown_id(resource).is_some(),
         is_disabled: (kind.hooks.tenancy.withdraws)(&resource.spec),
     }

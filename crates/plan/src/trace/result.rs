@@ -6,6 +6,7 @@ use kinds::Reason;
 use serde::Serialize;
 
 use super::end::End;
+use super::site::SiteId;
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Finding, Impact, Scope, Step};
 
@@ -166,7 +167,7 @@ impl Step {
 pub enum Access {
     /// None must.
     Public,
-    /// Some paths, hostnames or visitors need no login, or anybody can log in.
+    /// Some paths, hostnames or visitors need no login, anybody can log in, or another address serves the same without one.
     Partial,
     /// Strangers are kept out.
     Protected,
@@ -243,16 +244,51 @@ pub struct Trace {
     /// Why it has its entry in Cloudflare, if that was read.
     #[serde(skip)]
     pub(super) admission: String,
+    #[serde(skip)]
+    pub(super) login_gap: Option<Box<LoginGap>>,
+}
+
+/// Says that strangers get at an address of its site what a path keeps behind a login.
+#[derive(Clone, Debug)]
+pub(super) struct LoginGap {
+    pub(super) site: SiteId,
+    /// The addresses and the fix.
+    pub(super) message: String,
+    /// The label that the path would have otherwise.
+    pub(super) own_access: Access,
 }
 
 impl Trace {
+    /// Whether strangers get the same at an address that Cloudflare gives to its Worker, Pages project or bucket.
+    #[must_use]
+    pub const fn has_login_gap(&self) -> bool {
+        self.login_gap.is_some()
+    }
+
+    /// Whether the requests for its own hostname must pass Access.
+    pub(super) fn own_access(&self) -> Access {
+        self.login_gap.as_ref().map_or(self.access, |gap| gap.own_access)
+    }
+
     /// Describes requests that no rule stands for.
     pub(super) fn apart(path: &str, link: Link) -> Self {
         let outcome = if link.health.outage.is_some() { Outcome::Error } else { Outcome::Unknown };
         let (access, entry, asked_by) = (Access::Unknown, Entry::Unknown, link.object.clone());
-        let (start, is_exact, admission) = Default::default();
+        let (start, is_exact, admission, login_gap) = Default::default();
         let (path, links) = (path.to_owned(), vec![link]);
-        Self { path, access, entry, outcome, links, asked_by, start, is_exact, end: End::Unknown, admission }
+        Self {
+            path,
+            access,
+            entry,
+            outcome,
+            links,
+            asked_by,
+            start,
+            is_exact,
+            end: End::Unknown,
+            admission,
+            login_gap,
+        }
     }
 }
 

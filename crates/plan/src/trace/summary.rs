@@ -20,7 +20,7 @@ pub struct HostState {
 /// The state of all hosts. Each list of problems is sorted by its objects.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
-    /// Every host, sorted by name.
+    /// Every host but the addresses that Cloudflare gives to sites, sorted by name.
     pub all: Vec<HostState>,
     /// The hosts that are down.
     pub down: Vec<Affected>,
@@ -38,10 +38,14 @@ impl Summary {
     pub fn of(facts: &Facts) -> Self {
         let mut summary = Self::default();
         for mut host in facts.names().map(|name| follow(facts, name, None)) {
+            summary.open.append(&mut host.open);
+            // Such an address may be closed at any time, which must fire no alert.
+            if facts.is_site_address(&host.name) {
+                continue;
+            }
             let is_idle = |affected: &mut Affected| affected.reason == Reason::NoEndpoints;
             summary.without_endpoints.extend(host.down.extract_if(.., is_idle));
             summary.down.append(&mut host.down);
-            summary.open.append(&mut host.open);
             summary.standbys.append(&mut host.standbys);
             summary.all.push(HostState { name: host.name, access: host.access, is_up: host.is_up });
         }

@@ -27,7 +27,7 @@ pub enum Promise {
     PublicWithExceptions,
     /// A login.
     Login,
-    /// A login that some addresses or devices need not pass.
+    /// A login that some addresses need not pass.
     LoginWithExceptions,
     /// A login whose application or policies are not in the cluster, so that it may have a bypass.
     Unknown,
@@ -42,6 +42,8 @@ pub enum Skip {
     Unread,
     /// The host stands for many.
     Wildcard,
+    /// The host is an address that Cloudflare gives to a site, and has no login that a request could confirm.
+    SiteAddress,
     /// Only enrolled devices reach the host.
     Private,
     /// The path is a pattern, or a regular expression that gives no URL.
@@ -79,11 +81,19 @@ impl Targets<'_> {
         if followed.access == Access::Private {
             return Err(Skip::Private);
         }
+        // Only its login is promised, and a name that was not read may be anybody's.
+        if self.facts.is_site_address(host) {
+            let is_read = self.facts.site_at(host).is_some_and(|(id, _)| self.live.site(id).is_some());
+            if followed.access == Access::Public || !is_read || host.contains(['*', '<']) {
+                return Err(Skip::SiteAddress);
+            }
+        }
         if host.contains('*') {
             return Err(Skip::Wildcard);
         }
         match self.live.is_proxied(host, self.facts.surroundings.is_sandbox) {
             Some(true) => {}
+            _ if self.facts.is_site_address(host) => {}
             None if self.facts.knows(host) => return Err(Skip::Unread),
             Some(false) | None => return Err(Skip::NotProxied),
         }
@@ -111,6 +121,12 @@ impl Targets<'_> {
             }
         }
         Ok(target)
+    }
+
+    /// Whether a route of the host asks for HTTPS.
+    #[must_use]
+    pub fn asks_for_https(self, host: &str) -> bool {
+        self.facts.covering(host).any(|(_, named)| named.https.is_some())
     }
 
     /// Says what a stranger should meet at a path.

@@ -106,7 +106,7 @@ impl<'f> Tracer<'f> {
                 moved: corrected.moved,
                 repair: corrected.repair,
                 is_unresolved: corrected.is_unresolved,
-                access: live.access_settings(host),
+                access: live.access_settings(facts, host),
             }
         });
         let mut tracer = Self {
@@ -163,6 +163,11 @@ impl<'f> Tracer<'f> {
                 && other.instead.is_some() == through.instead.is_some()
         };
         self.actual.as_ref().is_none_or(|actual| actual.declared.tunnels.iter().any(is_same))
+    }
+
+    /// Returns the tracer of another host, with the same knowledge.
+    pub(super) fn for_host<'h>(&'h self, host: &'h str) -> Tracer<'h> {
+        Tracer::new(self.facts, self.actual.as_ref().map(|actual| actual.live), host)
     }
 
     /// Whether it follows what was just read from Cloudflare.
@@ -296,8 +301,8 @@ impl<'f> Tracer<'f> {
             else {
                 continue;
             };
-            // The wildcard of an application covers one level of names, but that of DNS covers all.
-            let is_partial = entry > Entry::Public && (found.is_opening() || self.host.starts_with('*'));
+            let is_partial =
+                entry > Entry::Public && (found.is_opening() || self.way.has_deeper_names(self.host));
             let access = if is_partial { Access::Partial } else { entry.access() };
             (login.entry, login.access, is_seen) = (entry, access, true);
             if found.is_opening() {
@@ -355,7 +360,19 @@ impl<'f> Tracer<'f> {
         let (path, start) = (request.label.clone(), request.start.clone());
         let admission = std::mem::take(&mut login.admission);
         let (is_exact, end) = (request.is_exact, self.end(passage, has_worker));
-        let trace = Trace { path, access, entry, outcome, links, asked_by, start, is_exact, end, admission };
+        let trace = Trace {
+            path,
+            access,
+            entry,
+            outcome,
+            links,
+            asked_by,
+            start,
+            is_exact,
+            end,
+            admission,
+            login_gap: None,
+        };
         let doubt = request.rule.and_then(Rule::doubt).cloned();
         Some(Followed { trace, login, has_rule: request.rule.is_some(), spare_fault, doubt })
     }
@@ -364,6 +381,7 @@ impl<'f> Tracer<'f> {
         let Passage { branch: Branch { through, rules, .. }, request, .. } = passage;
         let is_unresolved = |actual: &Actual<'_>| actual.is_unresolved || actual.live.lacks_zone(self.host);
         match (through, passage.served, request.rule) {
+            _ if self.way.is_site_address && self.way.origin.is_some() => End::Origin,
             _ if self.actual.as_ref().is_some_and(is_unresolved) => End::Unresolved,
             _ if self.way.is_proxied == Some(false) => End::DnsOnly,
             (None, ..) if self.way.origin.is_none() => End::Unknown,

@@ -24,6 +24,8 @@ pub(super) struct Way {
     /// The record, load balancer or route that sends them there.
     pub(super) asked_by: Option<MemberId>,
     pub(super) is_balanced: bool,
+    /// Whether the host is an address that Cloudflare gives to a site. Without an `origin`, it is closed or not known.
+    pub(super) is_site_address: bool,
     /// Whether a manifest asks for the host to resolve.
     pub(super) asks_for_record: bool,
     /// Whether an edit of the record, the load balancer or a pool has not reached Cloudflare, so that the requests may go elsewhere.
@@ -72,6 +74,11 @@ impl Through {
 }
 
 impl Way {
+    /// Whether its host is a wildcard of DNS. That covers all levels of names, but the wildcard of an application only one.
+    pub(super) fn has_deeper_names(&self, host: &str) -> bool {
+        host.starts_with('*') && !self.is_site_address
+    }
+
     /// The warning for an application or Worker route that requests do not pass.
     pub(super) fn without_proxy(&self) -> Option<Health> {
         let why = "it has no effect, because the record is not proxied; set spec.proxied or the annotation cloudflare-proxied to true";

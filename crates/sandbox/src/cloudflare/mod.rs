@@ -5,6 +5,7 @@
 
 mod access;
 mod account;
+mod addresses;
 mod call;
 mod conformance;
 mod control;
@@ -41,6 +42,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::Value;
 
+pub use self::addresses::{bucket_id, workers_subdomain};
 pub use self::conformance::{Checked, SchemaViolation, Side, ViolationKind};
 pub use self::envelope::{ApiError, ApiErrors, Link, Source};
 pub use self::objects::{ACCOUNT_PHASE, CloudObject, PRODUCTS, examples, is_zone_scoped, key_field};

@@ -42,9 +42,10 @@ impl Check {
                 ..Hosts::default()
             };
         }
-        let facts = Declared { checked: Arc::default(), ..declared }.into_facts();
+        let mut facts = Declared { checked: Arc::default(), ..declared }.into_facts();
         let (cluster, config) = (self.client.clone(), &self.operator().config);
         let live = read_hosts(cluster, self.cloudflare.clone(), snapshot.world(), config, &facts).await;
+        live.give_addresses(&mut facts);
         let unread = live.unread.iter().map(|unread| unread.message.clone()).collect();
         let mut hosts = Hosts { unread, skipped: live.skipped.clone(), ..Hosts::default() };
         for name in facts.names() {

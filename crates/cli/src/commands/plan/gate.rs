@@ -13,7 +13,7 @@ use plan::trace::{Effect, Entry, Question, VisitorChange};
 pub enum FailOn {
     /// A host goes down
     Down,
-    /// A host loses its login, or its login opens to strangers, also under a new name of the same route
+    /// A host loses its login, or its login opens to strangers, also under a new name of the same route, Worker or bucket
     Public,
     /// A host was unreachable, and strangers will get in
     NewPublic,

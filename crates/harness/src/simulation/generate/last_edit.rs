@@ -4,6 +4,7 @@ use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, POLICY_KIND, R
 use kinds::names::{ACCESS, API_VERSION};
 use serde_json::{Value, json};
 
+use super::sites::{SITE, SWITCHES};
 use crate::random::Random;
 use crate::simulation::object::{is_going, text};
 use crate::world::World;
@@ -48,6 +49,9 @@ impl std::fmt::Display for Edit {
 /// Returns `None` if the cluster has nothing to edit.
 pub(in crate::simulation) fn last_edit(cluster: &World, seed: u64) -> Option<Edit> {
     let mut random = Random::new(seed);
+    if let Some(edit) = switch_address(cluster, seed) {
+        return Some(edit);
+    }
     let objects = KINDS.iter().flat_map(|kind| cluster.kubernetes.list(kind));
     let manifests =
         Vec::from_iter(objects.filter(|object| !is_going(object)).map(|object| manifest_of(&object)));
@@ -60,6 +64,16 @@ pub(in crate::simulation) fn last_edit(cluster: &World, seed: u64) -> Option<Edi
         change(&mut manifest, &manifests, &mut random)?;
         (manifest != *before).then_some(Edit { manifest, is_deletion: false })
     })
+}
+
+/// Turns an address of a generated site on or off, in half of the worlds that have one.
+fn switch_address(cluster: &World, seed: u64) -> Option<Edit> {
+    let mut random = Random::new(!seed);
+    let (kind, field) = SWITCHES.get(random.below(2 * SWITCHES.len()))?;
+    let site = cluster.kubernetes.get(kind, Some("default"), SITE).filter(|site| !is_going(site))?;
+    let mut manifest = manifest_of(&site);
+    manifest["spec"][field] = json!(site["spec"][field] != true);
+    Some(Edit { manifest, is_deletion: false })
 }
 
 fn manifest_of(object: &Value) -> Value {

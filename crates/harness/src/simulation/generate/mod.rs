@@ -20,6 +20,7 @@ mod products;
 mod publisher;
 mod rules;
 mod settings;
+mod sites;
 pub(super) mod tenants;
 mod value;
 mod values;
@@ -96,7 +97,7 @@ pub fn draw(seed: u64) -> GeneratedWorld {
             mail::add(clusters::add(one_cluster(seed)), &[FIRST_CLUSTER, SECOND_CLUSTER])
         }
         FIRST_ACCESS_SEED.. => access::draw(seed),
-        _ => mail::add(one_cluster(seed), &[FIRST_CLUSTER]),
+        _ => sites::add(mail::add(one_cluster(seed), &[FIRST_CLUSTER])),
     }
 }
 

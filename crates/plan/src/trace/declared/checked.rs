@@ -8,6 +8,7 @@ use kinds::Key;
 use crate::trace::checked::{ACTIVE, Checked, Findings, HostCheck, PAUSED, TunnelState};
 use crate::trace::facts::{Facts, Zone, ZoneState};
 use crate::trace::result::Health;
+use crate::trace::site_addresses::ReadAt;
 use crate::trace::tunnel::deleted_tunnel;
 
 pub(super) fn add(facts: &mut Facts, check: Arc<Checked>) {
@@ -15,6 +16,8 @@ pub(super) fn add(facts: &mut Facts, check: Arc<Checked>) {
         add_zones(facts, summary);
         add_tunnels(facts, summary);
     }
+    let seen = check.summary.as_ref().map_or(&[][..], |summary| &summary.sites);
+    facts.set_addresses(seen, ReadAt::LastHostCheck);
     let mut by_host: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (position, (_, event)) in check.findings.iter().enumerate() {
         for host in event.finding.iter().flat_map(|finding| finding.scope.named()) {

@@ -2,12 +2,14 @@
 
 mod checked;
 mod directory;
+mod https;
 mod owners;
 mod published;
 mod refusals;
 mod resources;
 mod routes;
 mod rules;
+mod sites;
 mod unserved;
 mod warnings;
 
@@ -72,6 +74,7 @@ impl Declared {
         if has_owners {
             owners::excuse_strangers(&mut facts);
         }
+        sites::add(&mut facts, &all);
         warnings::attach(&mut facts);
         facts.aliases = facts.cnames.values().cloned().collect();
         let pools =

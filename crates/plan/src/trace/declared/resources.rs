@@ -19,7 +19,7 @@ use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push,
 };
 use crate::trace::policies::{self, Listed};
-use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, Site, Target};
+use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, SiteRef, Target};
 use crate::trace::result::{Health, Link, State};
 use crate::trace::rule::{Asks, Rule, Unserved};
 use crate::trace::services::Backend;
@@ -101,9 +101,9 @@ fn add_one(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts) {
         facts.paused.insert(id.clone());
     }
     match &resource.details {
-        Details::Zone(name, zone) => {
+        Details::Zone { name, zone, .. } => {
             let known = (id.key.clone(), facts::Zone::clone(zone), all.health(resource));
-            push(facts.zones.entry(name.clone()).or_default(), known);
+            push(facts.zones.entry(name.to_string()).or_default(), known);
         }
         Details::Record(record) => add_record(facts, all, resource, record),
         Details::Configuration(configuration) => add_configuration(facts, all, resource, configuration),
@@ -147,7 +147,7 @@ fn pattern_mut<'f>(facts: &'f mut Facts, pattern: &str) -> &'f mut HostFacts {
 fn host_of(all: &Resources<'_>, record: &resource::Record) -> String {
     let zone = record.zone.as_ref().and_then(|key| all.named(zone_kind(), key));
     match zone.map(|zone| &zone.details) {
-        Some(Details::Zone(zone, _)) if !record.is_absolute && !is_below(&record.name, zone) => {
+        Some(Details::Zone { name: zone, .. }) if !record.is_absolute && !is_below(&record.name, zone) => {
             in_zone(&record.name, zone).unwrap_or_else(|_| record.name.to_string())
         }
         _ => record.name.to_string(),
@@ -402,11 +402,8 @@ fn add_attachment(
 ) {
     let site = match &attachment.site {
         None => "runs no Worker".to_owned(),
-        Some(Site::Named(name)) => format!("to {name}"),
-        Some(Site::Resource(id)) => match all.get(id).map(|site| &site.details) {
-            Some(Details::Site(address)) => format!("to {id}, which is also reachable at {address}"),
-            _ => format!("to {id}"),
-        },
+        Some(SiteRef::Named(name)) => format!("to {name}"),
+        Some(SiteRef::Resource(id)) => format!("to {id}"),
     };
     let health = State::Ok.because(site).or_worse([all.health(resource)]);
     if let Some(path) = &attachment.path {
@@ -425,8 +422,8 @@ fn add_attachment(
     } else {
         let disabled = attachment.is_disabled.then(|| State::Warning.because("its spec disables it"));
         let link = Step::Origin.link_of(&resource.id, health.or_worse(disabled));
-        let resource::Attachment { has_record, is_attached, is_disabled, .. } = *attachment;
-        let domain = Domain { link, has_record, is_attached, is_disabled };
+        let resource::Attachment { is_attached, is_disabled, .. } = *attachment;
+        let domain = Domain { link, has_record: attachment.zone.is_some(), is_attached, is_disabled };
         push(&mut facts.host_mut(&attachment.host).domains, domain);
     }
 }

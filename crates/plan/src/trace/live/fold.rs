@@ -29,6 +29,7 @@ use crate::trace::facts::{self, ANY, Application, ZoneState, push};
 use crate::trace::policies::{Admission, Listed, Policies, Policy, admission};
 use crate::trace::resource::{Balancer, Pool, PoolOrigin, WrittenRule};
 use crate::trace::result::{Access, Health};
+use crate::trace::site::Product;
 use crate::trace::strangers::{LoginMethod, Reference, Rules};
 
 /// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
@@ -42,6 +43,7 @@ impl Live {
     pub fn fold(&mut self, read: &LiveRead, object: &Value) {
         let (parent, id) = (&read.subject.parent, as_text(&object["id"]));
         match read.subject.kind {
+            kind if let Some(product) = Product::of(kind) => self.fold_site(product, &read.subject, object),
             RECORD_KIND => match self.records.get_mut(parent) {
                 Some(records) => records.add(object),
                 None => self.records.entry(parent.clone()).or_default().add(object),
@@ -74,6 +76,9 @@ impl Live {
     /// Takes the outcome of a read, after all its objects.
     pub fn end(&mut self, read: &LiveRead, outcome: Result<(), ReadFault>) {
         let Subject { kind, parent, id, .. } = &read.subject;
+        if Product::of(kind).is_some() {
+            return self.end_site(&read.subject, &outcome);
+        }
         let outcome = match (outcome, id) {
             (Err(ReadFault::Api(error)), Some(id))
                 if error.class() == Class::NotFound || error.doubts_identifier() =>

@@ -15,6 +15,8 @@ mod fold;
 pub(super) mod login;
 pub(super) mod planned;
 mod reads;
+mod site_reads;
+mod sites;
 mod state;
 pub(super) mod tunnel;
 

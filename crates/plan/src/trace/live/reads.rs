@@ -10,7 +10,7 @@ use kinds::names::routing::{
 };
 use kinds::table::Paging;
 
-use super::state::{Destination, Live, Logins, Subject, Zone, tunnel_of};
+use super::state::{Destination, Live, Logins, SiteNeed, Subject, Zone, tunnel_of};
 use crate::dns::host::matches_pattern;
 use crate::model::finding::Step;
 use crate::model::is_placeholder_id;
@@ -22,6 +22,7 @@ use crate::trace::checked::Unread;
 use crate::trace::facts::{ANY, Facts};
 use crate::trace::policies::{Directory, Listed};
 use crate::trace::resource::PoolOrigin;
+use crate::trace::site::{Product, SiteId};
 
 /// Stands for the Zero Trust organization among an account's applications, because it has no kind of its own.
 const ORGANIZATION: &str = "organization";
@@ -31,6 +32,10 @@ const ORGANIZATION: &str = "organization";
 pub struct Credential {
     /// The ID of its account.
     pub account: String,
+    /// The names of the CloudflareAccounts that have it.
+    pub accounts: BTreeSet<String>,
+    /// Whether it has nothing but Workers, Pages projects and buckets, and so need not see any zone.
+    pub has_only_sites: bool,
     /// The IDs of the tunnels.
     pub tunnels: BTreeSet<String>,
     /// The IDs of the applications, each with that of its zone if it belongs to one.
@@ -56,6 +61,9 @@ pub struct Wanted {
     tunnels: BTreeSet<String>,
     /// The ID of the default tunnel.
     default_tunnel: Option<String>,
+    pub(super) sites: BTreeMap<SiteId, SiteNeed>,
+    /// The names of the CloudflareAccounts whose manifests open an address of a site.
+    pub(super) accounts_with_addresses: BTreeSet<String>,
 }
 
 impl Wanted {
@@ -83,15 +91,15 @@ impl Wanted {
         }
     }
 
-    /// Whether there is no host.
+    /// Whether there is no host and no site.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.hosts.is_empty()
+        self.hosts.is_empty() && self.sites.is_empty()
     }
 
     /// The positions of an account's credentials. Those that the cluster uses for the same thing come first, because
     /// Cloudflare shows the others an empty list.
-    fn of_account(&self, account: &str, is_used: impl Fn(&Credential) -> bool) -> Vec<usize> {
+    pub(super) fn of_account(&self, account: &str, is_used: impl Fn(&Credential) -> bool) -> Vec<usize> {
         let all = self.credentials.iter().enumerate().filter(|(_, credential)| credential.account == account);
         let mut all = Vec::from_iter(all);
         all.sort_by_key(|(_, credential)| !is_used(credential));
@@ -135,20 +143,24 @@ impl Live {
     #[must_use]
     pub fn new(wanted: &Wanted, is_predicted: bool) -> Self {
         let unusable = |why: &String| Unread { step: Step::Zone, zone: None, message: why.clone() };
-        let has_all_zones = wanted.unusable.is_empty() && !wanted.credentials.is_empty();
+        let has_all_zones = wanted.unusable.is_empty()
+            && !wanted.hosts.is_empty()
+            && wanted.credentials.iter().any(|credential| !credential.has_only_sites);
         let unread = wanted.unusable.iter().map(unusable).collect();
-        Self { unread, is_predicted, has_all_zones, ..Self::default() }
+        let mut live = Self { unread, is_predicted, has_all_zones, ..Self::default() };
+        for Credential { account, accounts, .. } in &wanted.credentials {
+            live.accounts.extend(accounts.iter().map(|name| (name.clone(), account.clone())));
+        }
+        live
     }
 
     /// Returns the reads that are needed next. All of them must have [ended](Self::end) before the next call.
     #[must_use]
     pub fn reads(&self, wanted: &Wanted) -> Vec<LiveRead> {
         let mut round = Round { live: self, wanted, reads: BTreeMap::new() };
-        if wanted.is_empty() {
-            return Vec::new();
-        }
         // Each stage waits for the earlier ones, so that no list is read for a way that turns out to end elsewhere.
-        for stage in [Round::zones, Round::records, Round::ways, Round::tunnels, Round::logins] {
+        let stages = [Round::zones, Round::records, Round::ways, Round::tunnels, Round::sites, Round::logins];
+        for stage in if wanted.hosts.is_empty() { &stages[4..] } else { &stages[..] } {
             if round.reads.is_empty() {
                 stage(&mut round);
             }
@@ -234,7 +246,8 @@ impl Round<'_> {
     }
 
     fn zones(&mut self) {
-        for (position, Credential { account, .. }) in self.wanted.credentials.iter().enumerate() {
+        let credentials = self.wanted.credentials.iter().enumerate();
+        for (position, Credential { account, .. }) in credentials.filter(|(_, used)| !used.has_only_sites) {
             let subject = Subject { credential: Some(position), ..Subject::list(zone_kind(), account) };
             if let Some(read) = self.add(subject, account, vec![position], (Step::Zone, "the zones".into())) {
                 read.is_optional = false;
@@ -357,7 +370,12 @@ impl Round<'_> {
         }
     }
 
-    /// Adds all that decides a login, in each account that has an application of the cluster or a zone of its hosts.
+    fn sites(&mut self) {
+        self.reads
+            .extend(self.live.site_reads(self.wanted).into_iter().map(|read| (read.subject.clone(), read)));
+    }
+
+    /// Adds all that decides a login, in each account that has an application of the cluster, a zone of its hosts or an open address.
     fn logins(&mut self) {
         let (live, wanted) = (self.live, self.wanted);
         let has_any = |credential: &Credential| !credential.applications.is_empty();
@@ -368,7 +386,8 @@ impl Round<'_> {
             .values()
             .flatten()
             .filter(|zone| live.asked.contains_key(&Subject::list(RECORD_KIND, &zone.id)));
-        for account in BTreeSet::from_iter(zones.map(|zone| &zone.account).chain(managed.iter().copied())) {
+        let accounts = zones.map(|zone| &zone.account).chain(live.accounts_with_addresses(wanted));
+        for account in BTreeSet::from_iter(accounts.chain(managed.iter().copied())) {
             let mut subjects = vec![(Subject::list(APPLICATION_KIND, account), "the Access applications")];
             if let Some(logins) = live.logins.get(account) {
                 self.unlisted_applications(account, logins);
@@ -414,6 +433,7 @@ impl Round<'_> {
         let is_wanted = |address: &String| {
             let pattern = split(address).0;
             hosts.contains_key(pattern)
+                || Product::at(pattern).is_some()
                 || pattern.contains('*') && hosts.keys().any(|host| matches_pattern(pattern, host, '.'))
         };
         let (mut has_policies, mut has_providers) = (false, false);

@@ -11,9 +11,10 @@ use crate::dns::neighbours::Dependent;
 use crate::trace::address::{Address, Override};
 use crate::trace::aliases::{ALIASES_MAX, Endless};
 use crate::trace::checked::Unread;
-use crate::trace::facts::{self, ANY, Application, ZoneState};
+use crate::trace::facts::{self, ANY, Application, Facts, ZoneState};
 use crate::trace::policies::{Directory, Policies, Policy};
 use crate::trace::resource::{Balancer, Pool, WrittenRule};
+use crate::trace::site::{Product, SiteId};
 use crate::trace::strangers::{LoginMethod, Lookup, Reference, Rules};
 
 /// What Cloudflare has on the way of some hosts.
@@ -43,6 +44,29 @@ pub struct Live {
     pub(super) rules: BTreeMap<String, TunnelRules>,
     /// By account.
     pub(super) logins: BTreeMap<String, Logins>,
+    /// The ID of each CloudflareAccount, by its name.
+    pub(super) accounts: BTreeMap<String, String>,
+    /// The result of each read of a site or of an account's subdomain, which is `None` if it has failed.
+    pub(super) sites: BTreeMap<Subject, Option<LiveSite>>,
+}
+
+/// How much a verdict depends on the read of a site.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum SiteNeed {
+    /// It has a login, or an edit changes it. It is always read.
+    Required,
+    /// One of its hosts may have a login that was made in the dashboard.
+    Attached,
+    Unattached,
+}
+
+/// The addresses of a site. One that does not exist has none.
+#[derive(Clone, Debug, Default)]
+pub(in crate::trace) struct LiveSite {
+    /// Its host, or the account's subdomain. The response for a Worker has neither.
+    pub(super) name: Option<String>,
+    pub(super) is_open: bool,
+    pub(super) has_previews: bool,
 }
 
 /// A list of a kind's objects below a parent, or one object in it.
@@ -53,6 +77,23 @@ pub(super) struct Subject {
     pub(super) id: Option<String>,
     /// The position of the credential, for the zones. Each token may see different ones.
     pub(super) credential: Option<usize>,
+}
+
+impl Subject {
+    /// Its parent is none that a dry run writes to, so that the read always shows the state before.
+    pub(super) fn site(account: &str, site: &SiteId) -> Self {
+        let parent = format!("{account}/addresses/{}", site.jurisdiction.as_deref().unwrap_or_default());
+        Self { kind: site.product.kind(), parent, id: Some(site.name.clone()), credential: None }
+    }
+
+    pub(super) fn subdomain(account: &str) -> Self {
+        Self {
+            kind: Product::Worker.kind(),
+            parent: format!("{account}/addresses"),
+            id: None,
+            credential: None,
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -389,10 +430,13 @@ impl Live {
     }
 
     /// Returns what decides who may enter a host, if the applications of its account are known.
-    pub(in crate::trace) fn access_settings(&self, host: &str) -> Option<AccessSettings<'_>> {
+    pub(in crate::trace) fn access_settings(&self, facts: &Facts, host: &str) -> Option<AccessSettings<'_>> {
         let zone = self.zone_of(host);
         let logins = match zone {
             Some(zone) => self.logins.get(&zone.account)?,
+            None if let Some((site, _)) = facts.site_at(host) => {
+                self.logins.get(self.accounts.get(&site.account)?)?
+            }
             // A token for Access alone sees no zone.
             None if self.zones.is_empty() && self.logins.len() == 1 => self.logins.values().next()?,
             None => return None,

@@ -44,7 +44,7 @@ pub struct VisitorChange {
     pub entry_after: Entry,
     /// The cause, for people.
     pub message: String,
-    /// The host at which the route of a newly public one had a login.
+    /// The host at which the route or the site of a newly public one had a login.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub former_host: Option<String>,
     /// The route, record or custom domain that serves it afterwards.

@@ -86,6 +86,9 @@ fn of_new(will: &Visit, so_far: &str) -> Option<Difference> {
             (Effect::NewPublic, "no AccessApplication covers it")
         }
         (Entry::Public | Entry::Anybody, _) => (Effect::NewPublic, will.admission.as_str()),
+        (Entry::Login | Entry::Nobody, _) if let Some(login_gap) = &will.login_gap => {
+            return Some(Difference::Effect(Effect::New, format!("it has a login, but {login_gap}")));
+        }
         (Entry::Login, Access::Partial) => (Effect::New, "it has a login, which not all visitors must pass"),
         (Entry::Login, _) => (Effect::New, "only the users that its policies name can log in"),
         (Entry::Nobody, _) => (Effect::New, "its login admits nobody"),
@@ -158,6 +161,9 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         (_, Entry::Unknown) if will.gets == Gets::Missing => return None,
         (Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Unknown) => return Some(unknown_entry(will)),
         (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, will.admission.as_str()),
+        (Entry::Public, Entry::Login) if let Some(login_gap) = &will.login_gap => {
+            (Effect::GetsLogin, login_gap.as_str())
+        }
         (Entry::Public, Entry::Login) => {
             (Effect::GetsLogin, "only the users that its policies name can log in")
         }
@@ -198,6 +204,7 @@ mod tests {
             entry,
             access: entry.access(),
             admission: String::new(),
+            login_gap: None,
             server: Server { url: "http://web".to_owned(), ..Server::default() },
             cause: String::new(),
         }

@@ -85,10 +85,17 @@ impl<'e> Edit<'e> {
                         continue;
                     }
                 };
+                // Closing an address of a site leaves its other hosts as they are.
+                if effect == Effect::Withdrawn && self.before.facts.is_site_address(host) {
+                    continue;
+                }
                 let mut former_host = None;
                 if effect == Effect::NewPublic
-                    && let Some((route, former)) =
-                        will.server.object.as_ref().zip(former_hosts.with_login(host, place, &will.server))
+                    && let Some(route) = &will.server.object
+                    && let Some(former) = match self.after.facts.site_at(host) {
+                        Some((site, _)) => former_hosts.of_site(site),
+                        None => former_hosts.with_login(host, place, &will.server),
+                    }
                 {
                     message = format!("{route} had a login at {former}, but here, {message}");
                     former_host = Some(former.to_owned());
@@ -145,7 +152,7 @@ impl<'e> Edit<'e> {
         for (address, audience) in self.after.live.addresses_using(id) {
             let (pattern, path) = split(address);
             let decides = |host: &str| {
-                self.after.live.access_settings(host).is_some_and(|settings| {
+                self.after.live.access_settings(self.after.facts, host).is_some_and(|settings| {
                     let deciding = address::deciding(&settings.addresses, host, path.trim_end_matches('*'));
                     deciding.iter().any(|application| application.audience.as_deref() == audience)
                 })

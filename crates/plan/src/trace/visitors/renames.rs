@@ -8,6 +8,10 @@ use kinds::names::routing::CONFIGURATION_KIND;
 use super::visit::{Gets, Moment, Place, Server, Visit, Visits};
 use crate::model::MemberId;
 use crate::model::finding::Entry;
+use crate::trace::follow::Follower;
+use crate::trace::login_gap;
+use crate::trace::result::Trace;
+use crate::trace::site::SiteId;
 
 /// The hosts of each route before an edit. They are followed only for a route that gets a public one.
 pub(super) struct FormerHosts<'m> {
@@ -40,6 +44,19 @@ impl<'m> FormerHosts<'m> {
         self.unserved
             .get_or_init(|| unserved.filter_map(|unserved| unserved.link.object.as_ref()).collect())
             .contains(route)
+    }
+
+    /// Returns a host at which a site had a login.
+    pub(super) fn of_site(&self, id: &SiteId) -> Option<&'m str> {
+        let Moment { facts, live } = self.before;
+        let site = facts.sites.get(id)?;
+        let has_login = |trace: &Trace| {
+            trace.entry >= Entry::Login && login_gap::sites(facts, trace).iter().any(|(own, _)| *own == id)
+        };
+        let hosts = site.attached.iter().chain(site.open.iter().map(|address| &address.host));
+        hosts
+            .map(String::as_str)
+            .find(|host| Follower::start(facts, Some(live), host).1.paths.iter().any(has_login))
     }
 
     /// Returns another host of the route that now serves `place`, unless strangers could enter at one of them.

@@ -106,6 +106,8 @@ pub(super) struct Visit {
     pub(super) access: Access,
     /// Why it has that entry.
     pub(super) admission: String,
+    /// Names the addresses at which strangers get the same without its login.
+    pub(super) login_gap: Option<String>,
     pub(super) server: Server,
     /// Why it fails, or is not known.
     pub(super) cause: String,
@@ -175,7 +177,8 @@ impl<'m> Visits<'m> {
                 && cause.is_some_and(|link| link.step == Step::DNS),
             has_login: trace.links.iter().any(|link| link.step == Step::Access),
             entry: trace.entry,
-            access: trace.access,
+            access: trace.own_access(),
+            login_gap: trace.login_gap.as_ref().map(|gap| gap.message.clone()),
             admission: trace.admission.clone(),
             server: server.unwrap_or_default(),
             cause: match (cause, &trace.end, &trace.asked_by) {
@@ -196,6 +199,9 @@ impl<'m> Visits<'m> {
 
     fn gets(&self, trace: &Trace, is_asked: bool) -> Gets {
         let Moment { facts, live } = self.moment;
+        if facts.is_site_address(self.host) {
+            return if trace.end == End::Origin { Gets::Answer } else { Gets::Nothing };
+        }
         let mut outages = trace.links.iter().filter_map(|link| link.health.outage).peekable();
         let is_failing = outages.peek().is_some();
         let is_absent = match &trace.end {

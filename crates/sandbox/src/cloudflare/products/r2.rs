@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::table::{self, Object, Table};
 use super::{Context, Outcome, Product, Tables, is_dns_label, one_of, r2_domains, r2_rules, route};
+use crate::cloudflare::addresses::bucket_id;
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::{Coded, Extra, Reply};
 use crate::cloudflare::objects::CloudObject;
@@ -70,12 +71,12 @@ pub(super) const PRODUCT: Product = Product {
             edit(world, context, call, |bucket| bucket.lifecycle = rules)
         }),
         route(GROUP, "GET", MANAGED_DOMAIN, |world, context, call| {
-            Ok(Reply::value(&requested(world, context, call)?.managed_domain()))
+            Ok(Reply::value(&requested(world, context, call)?.managed_domain(context.scope)))
         }),
         route(GROUP, "PUT", MANAGED_DOMAIN, |world, context, call| {
             let enabled = call.json()?["enabled"].as_bool().ok_or(BAD_SWITCH)?;
             edit(world, context, call, |bucket| bucket.has_r2_dev = enabled)?;
-            Ok(Reply::value(&requested(world, context, call)?.managed_domain()))
+            Ok(Reply::value(&requested(world, context, call)?.managed_domain(context.scope)))
         }),
     ],
     objects: table::objects::<Bucket>,
@@ -158,8 +159,8 @@ impl Bucket {
     }
 
     /// The `r2.dev` address.
-    fn managed_domain(&self) -> Value {
-        let id = format!("{:032x}", self.created.as_nanosecond());
+    fn managed_domain(&self, account: &str) -> Value {
+        let id = bucket_id(account, &self.key());
         json!({ "bucketId": id, "domain": format!("pub-{id}.r2.dev"), "enabled": self.has_r2_dev })
     }
 }

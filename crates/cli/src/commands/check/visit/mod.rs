@@ -45,8 +45,11 @@ impl Visits {
         let total = urls.len();
         let visit = async |url: Url| {
             let host = url.host_str().unwrap_or_default();
-            let (verdict, text) =
-                answers::visit(&self.client, &url, |path| targets.promise(host, path)).await;
+            let (verdict, text) = if url.scheme() == "http" {
+                answers::visit_plain(&self.client, &url).await
+            } else {
+                answers::visit(&self.client, &url, |path| targets.promise(host, path)).await
+            };
             (verdict, format!("{url}: {text}"))
         };
         let mut results = futures::stream::iter(urls).map(visit).buffered(OPEN_VISITS_MAX);
@@ -80,7 +83,11 @@ impl Visits {
             let (target, root) = match found {
                 Ok(found) => found,
                 Err(skip) if is_named => {
-                    let verdict = if skip == Skip::Unread { Verdict::Skipped } else { Verdict::Failed };
+                    let verdict = if [Skip::Unread, Skip::SiteAddress].contains(&skip) {
+                        Verdict::Skipped
+                    } else {
+                        Verdict::Failed
+                    };
                     report.add(verdict, SUBJECT, format!("{host} gets no request: {}", refusal(skip)));
                     continue;
                 }
@@ -93,6 +100,15 @@ impl Visits {
                 let mut url = root.clone();
                 url.set_path(path);
                 urls.push(url);
+            }
+            if let Some(path) = target.paths.first()
+                && targets.asks_for_https(host)
+            {
+                let mut url = root;
+                url.set_path(path);
+                if url.set_scheme("http").is_ok() {
+                    urls.push(url);
+                }
             }
             for skip in target.skipped {
                 *skipped.entry(skip).or_default() += 1;
@@ -112,6 +128,7 @@ fn root_url(host: &str) -> Option<Url> {
 const fn refusal(skip: Skip) -> &'static str {
     match skip {
         Skip::Wildcard => "it is a wildcard; give a name below it",
+        Skip::SiteAddress => "kflare visits an address at workers.dev or pages.dev only to confirm its login",
         Skip::Private => "only enrolled devices reach it; try it from one of them",
         Skip::Unread => "its records could not be read",
         _ => {
@@ -142,6 +159,7 @@ fn summary(verdicts: &[Verdict], skipped: &BTreeMap<Skip, usize>) -> String {
             ),
             Skip::Unread => ("host whose records could not be read", "hosts whose records could not be read"),
             Skip::Wildcard => ("wildcard host", "wildcard hosts"),
+            Skip::SiteAddress => ("address given by Cloudflare", "addresses given by Cloudflare"),
             Skip::Private => ("private route", "private routes"),
             Skip::Expression => ("path with a regular expression", "paths with a regular expression"),
             Skip::FixedStatus => ("path with a fixed status", "paths with a fixed status"),

@@ -1,6 +1,7 @@
 //! Tests of `kflare plan` against the in-memory Kubernetes and Cloudflare APIs, and their shared helpers.
 
 pub(crate) mod access_routes;
+pub(crate) mod addresses;
 mod attribution;
 mod audiences;
 pub(crate) mod balancers;
@@ -16,6 +17,7 @@ mod hostile;
 mod ingresses;
 mod limits;
 mod neighbours;
+mod new_paths;
 mod output;
 pub(crate) mod publishers;
 mod pull_request;

@@ -1,5 +1,6 @@
 //! Tests `kflare status` on clusters that the operator has reconciled.
 
+mod addresses;
 mod aliases;
 mod balancers;
 mod dashboard;

@@ -78,7 +78,12 @@ fn planted_faults_are_found(world: &World, host: &Host, story: &Story) {
     let found = |is_down: bool, entry: Option<Entry>| {
         let down = BTreeMap::from_iter(is_down.then(|| (HOST.to_owned(), "planted".to_owned())));
         let entry = entry.and_then(Verdicts::entry_at_edge);
-        compare(world, world, &Verdicts { down, entry: Box::new(move |_, _| entry) }).join("\n")
+        compare(
+            world,
+            world,
+            &Verdicts { down, entry: Box::new(move |_, _| entry), has_login_gap: Box::new(|_, _| false) },
+        )
+        .join("\n")
     };
     if let Some(step) = story.broken {
         let links = host.paths.iter().flat_map(|trace| &trace.links);

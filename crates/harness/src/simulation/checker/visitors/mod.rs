@@ -3,7 +3,9 @@
 //! 1. If the edge fails a path that a manifest asks for, the host is down.
 //! 2. If the host is down, some path does not reach its backend.
 //! 3. Both agree on who may enter.
+//! 4. Both agree on whether strangers get the same at an address that Cloudflare gives to the site.
 
+mod addresses;
 mod continuity;
 mod host;
 mod planned;
@@ -17,6 +19,7 @@ mod tests;
 
 use std::time::Duration;
 
+use self::addresses::OpenAddresses;
 pub use self::continuity::{Expects, run_watched};
 use self::host::Host;
 pub use self::planned::Planner;
@@ -121,7 +124,8 @@ pub fn compare(world: &World, cluster: &World, verdicts: &Verdicts) -> Vec<Strin
     for name in verdicts.down.keys().filter(|name| !name.contains(['/', ':'])) {
         hosts.entry(name.clone()).or_insert_with(Host::unrequested);
     }
-    let mut found = Vec::new();
+    let addresses = OpenAddresses::of(cluster);
+    let mut found = addresses.misjudged(verdicts);
     for (name, host) in hosts.iter().take(HOSTS_MAX) {
         let visits =
             Vec::from_iter(host.requests().map(|request| Visit::new(world, cluster, name, host, request)));
@@ -130,6 +134,8 @@ pub fn compare(world: &World, cluster: &World, verdicts: &Verdicts) -> Vec<Strin
             None => wrongly_up(&visits),
         });
         found.extend(visits.iter().find_map(|visit| wrong_entry(visit, verdicts)));
+        let mut at_sites = visits.iter().filter(|visit| matches!(visit.route.outcome(), End::Product(_)));
+        found.extend(at_sites.find_map(|visit| addresses.wrong_login_gap(visit, verdicts)));
     }
     found.iter().map(|problem| format!("in cluster {}: {problem}", cluster.name)).collect()
 }

@@ -10,9 +10,10 @@ use plan::trace::{Effect, VisitorChange};
 use serde_json::Value;
 
 use super::CONNECTIONS;
+use super::addresses::OpenAddresses;
 use super::host::UNNAMED_PATH;
 use super::requests::hosts;
-use crate::edge::{EdgeRequest, End, Entry, Route};
+use crate::edge::{EdgeRequest, End, Entry, GivenAddress, Route};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::generate::last_edit::{Edit, last_edit};
 use crate::simulation::object::{items, text};
@@ -65,6 +66,7 @@ impl Answer {
             End::NoZone | End::NoRecord | End::NoAddress(_) | End::Delegated(_) | End::NoConfiguration => {
                 Gets::Nothing
             }
+            End::TurnedOff(_) => Gets::Nothing,
             End::DnsOnly if needs_proxy => Gets::Error,
             // No plan sees Pods.
             End::Reached
@@ -245,10 +247,21 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
             had_dropped_rule,
         };
         let probes = Vec::from_iter(paths.iter().zip(answers).map(probe));
+        // Closing an address of a Worker or a bucket withdraws no host.
+        if is_turned_off(world, host) && probes.iter().all(|probe| probe.will.gets != Gets::Answer) {
+            problems.extend(
+                changes.iter().find(|change| change.host == *host).map(|change| format!("says {change:?}")),
+            );
+            continue;
+        }
         let said = Vec::from_iter(changes.iter().filter(|change| change.host == *host));
         problems.extend(difference(host, &probes, &said, is_moved || !named.contains(host)));
     }
     problems
+}
+
+fn is_turned_off(world: &World, host: &str) -> bool {
+    GivenAddress::all(&world.cloudflare).iter().any(|address| address.host == host && !address.is_on)
 }
 
 /// Returns a miss or a false alarm of the view for one host.
@@ -287,6 +300,7 @@ fn requests(world: &World, edit: &Edit, changes: &[VisitorChange]) -> (BTreeSet<
     }
     let routes = ["Ingress", "HTTPRoute"].map(|kind| world.kubernetes.list(kind)).concat();
     let mut names = BTreeSet::from_iter(routes.iter().chain([&edit.manifest]).flat_map(hosts_of));
+    names.extend(OpenAddresses::of(world).hosts().map(str::to_owned));
     names.extend(asked.into_keys().chain(changes.iter().map(|change| change.host.clone())));
     names.extend(
         world

@@ -36,8 +36,12 @@ fn found_in(scenario: &str, is_down: bool, entry: Option<Entry>) -> String {
         runner.run().await.unwrap();
         prepare(&mut runner.world).await;
         let down = is_down.then(|| (HOST.to_owned(), "planted".to_owned())).into_iter().collect();
-        compare(&runner.world, &runner.world, &Verdicts { down, entry: Box::new(move |_, _| entry) })
-            .join("\n")
+        compare(
+            &runner.world,
+            &runner.world,
+            &Verdicts { down, entry: Box::new(move |_, _| entry), has_login_gap: Box::new(|_, _| false) },
+        )
+        .join("\n")
     })
     .unwrap()
 }
@@ -376,4 +380,22 @@ fn a_custom_domain_is_excused_only_if_it_follows_the_record_at_once() {
     let found = replaced("misspelled");
     assert!(found.contains("no-record after DELETE"), "{found}");
     assert_refused(&[Excuse::CustomDomain]);
+}
+
+#[test]
+fn an_open_address_behind_a_login_must_be_noticed() {
+    let steps = r#"cf create worker wiki subdomain.enabled=true
+        apply {"apiVersion": "kflare.dev/v1alpha1", "kind": "Zone", "metadata": {"name": "z", "annotations": {"kflare.dev/adoption-policy": "adopt"}}, "spec": {"accountRef": {"name": "main"}, "name": "example.com"}}
+        apply {"apiVersion": "kflare.dev/v1alpha1", "kind": "WorkerCustomDomain", "metadata": {"name": "wiki"}, "spec": {"zoneRef": {"name": "z"}, "hostname": "wiki.example.com", "workerName": "wiki"}}
+        apply {"apiVersion": "kflare.dev/v1alpha1", "kind": "AccessApplication", "metadata": {"name": "wiki"}, "spec": {"accountRef": {"name": "main"}, "domain": "wiki.example.com", "policies": [{"name": "Me", "decision": "allow", "include": [{"email": {"email": "me@example.com"}}]}]}}
+        settle"#;
+    let problems = found(steps, false, Some(Entry::Login));
+    assert!(
+        problems.contains("wiki.example.com/ is behind a login, but kflare misses that wiki."),
+        "{problems}"
+    );
+    assert!(
+        problems.contains("serves the Worker wiki; its entry is public, but kflare says login"),
+        "{problems}"
+    );
 }

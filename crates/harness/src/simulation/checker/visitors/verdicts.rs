@@ -2,6 +2,7 @@
 //! kflare.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use futures::future::LocalBoxFuture;
 use plan::trace::{self, Facts, Summary, follow};
@@ -15,12 +16,17 @@ pub type Reporter = for<'a> fn(&'a World) -> LocalBoxFuture<'a, anyhow::Result<V
 /// Says who may enter at a host and path, or `None` if that is unknown.
 type EntryOf = dyn Fn(&str, &str) -> Option<Entry>;
 
+/// Says whether strangers get at another address what a host and path keep behind a login.
+type GapOf = dyn Fn(&str, &str) -> bool;
+
 /// kflare's verdicts. A wildcard host is named as in its manifest.
 pub struct Verdicts {
     /// The reason and message of each host that is down.
     pub down: BTreeMap<String, String>,
     /// Who may enter at a host and path, or `None` if that is unknown.
     pub entry: Box<EntryOf>,
+    /// Whether a host and path are partly public, because their site has an open address.
+    pub has_login_gap: Box<GapOf>,
 }
 
 impl Verdicts {
@@ -38,11 +44,16 @@ impl Verdicts {
         for host in summary.down.into_iter().chain(summary.without_endpoints) {
             down.entry(host.host).or_insert(format!("{:?}: {}", host.reason, host.message));
         }
+        let facts = Rc::new(facts);
+        let same = Rc::clone(&facts);
+        let has_login_gap = move |host: &str, path: &str| {
+            follow(&same, host, Some(path)).paths.iter().any(trace::Trace::has_login_gap)
+        };
         let entry = move |host: &str, path: &str| {
             let traced = facts.knows(host).then(|| follow(&facts, host, Some(path)))?;
             Self::entry_at_edge(traced.paths.first()?.entry)
         };
-        Self { down, entry: Box::new(entry) }
+        Self { down, entry: Box::new(entry), has_login_gap: Box::new(has_login_gap) }
     }
 
     /// Translates who may enter into the edge's words.

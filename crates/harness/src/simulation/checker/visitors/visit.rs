@@ -93,6 +93,7 @@ impl<'a> Visit<'a> {
         }
         match self.route.outcome() {
             End::Product(_) if self.request.backend == Backend::Worker => Outcome::Reaches,
+            End::TurnedOff(_) => Outcome::Other,
             End::DnsOnly if self.is_unproxied_in_vain() => Outcome::Fails,
             End::DnsOnly | End::Elsewhere | End::Product(_) => reaches(self.request.backend == Backend::Host),
             // Nothing says where the cloudflared of a tunnel runs that no cluster has.

@@ -4,13 +4,11 @@ use serde_json::json;
 
 use super::error::{WorkerError, invalid};
 use super::{find, settings};
+use crate::cloudflare::addresses::workers_subdomain;
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::products::{Context, Outcome, table};
 use crate::cloudflare::state::{World, stamp};
-
-/// Characters of the account ID that make its workers.dev subdomain unique.
-const SUBDOMAIN_DIGITS: usize = 8;
 
 pub(super) fn get_service(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let script = find(world, context, call.id(1)).map_err(|_| WorkerError::NoService)?;
@@ -26,8 +24,7 @@ pub(super) fn get_account_subdomain(world: &mut World, context: &Context<'_>, _:
     if world.switches.workers_subdomain_missing {
         return Err(WorkerError::NoSubdomain.into());
     }
-    let digits = context.scope.get(..SUBDOMAIN_DIGITS).unwrap_or_default();
-    Ok(Reply::value(&json!({ "subdomain": format!("sandbox-{digits}") })))
+    Ok(Reply::value(&json!({ "subdomain": workers_subdomain(context.scope) })))
 }
 
 pub(super) fn get_subdomain(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
