@@ -29,7 +29,8 @@ const endMax = 10 * time.Second
 
 // The controllers that tests rely on. All others would only cost time.
 const controllers = "namespace-controller,garbage-collector-controller,serviceaccount-controller," +
-	"serviceaccount-token-controller,deployment-controller,replicaset-controller,clusterrole-aggregation-controller"
+	"serviceaccount-token-controller,deployment-controller,replicaset-controller,clusterrole-aggregation-controller," +
+	"disruption-controller"
 
 // The components that run as child processes.
 const (

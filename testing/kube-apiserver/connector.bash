@@ -153,6 +153,7 @@ connector_is_reported_and_rolls() {
   ]}}
 }
 FILE
+    apply_policies --set-json "cloudflared=$(<"$scratch/crowded.json")"
     create_tenant crowded
     add_tunnel
     start_operator crowded "${flags[@]}" --cloudflared-token-interval 1s --metrics-bind-address 127.0.0.1:0

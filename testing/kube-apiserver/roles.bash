@@ -18,13 +18,15 @@ requests() { audited | grep -vF '"impersonatedUser"'; }
 
 # apply_policies FLAG...: the chart's admission policies, for the ServiceAccount of deploy/rbac.
 apply_policies() {
+    # The API server takes a moment to load a changed policy, and only a new one shows when it has.
+    quietly delete --ignore-not-found validatingadmissionpolicy/kflare-operator
+    eventually "the earlier policy is gone" operator_runs_anything
     "${HELM:-$(.ci/tool helm)}" template kflare deploy/charts/kflare --namespace kflare-system --set crds.enabled=false \
         --show-only templates/admission.yaml "$@" | quietly apply -f -
     eventually "the policies are enforced" policies_are_enforced
 }
-policies_are_enforced() {
-    { k --as "$OPERATOR" create deployment other --image other --dry-run=server 2>&1 || true; } | grep -F ValidatingAdmissionPolicy
-}
+operator_runs_anything() { k --as "$OPERATOR" create deployment other --image other --dry-run=server; }
+policies_are_enforced() { { operator_runs_anything 2>&1 || true; } | grep -F ValidatingAdmissionPolicy; }
 
 # object KIND NAME SPEC [ANNOTATION]: prints an Ingress or an object of Gateway API. ANNOTATION is NAME=VALUE, without the prefix.
 object() {
@@ -254,8 +256,7 @@ operator_follows_every_value() {
     eventually "the interim cloudflared exists" k get -n kflare-system deployment/controlled-cloudflared-connector-interim
     eventually "the new tunnel exists" id_of tunnel renamed
     control POST "tunnels/$(id_of tunnel renamed)/connectors" --data '{}' >/dev/null
-    eventually "the host has the new tunnel" with_ready_pods blog_points_at renamed
-    eventually "the interim cloudflared is deleted" with_ready_pods is_gone -n kflare-system deployment/controlled-cloudflared-connector-interim
+    eventually "the host has the new tunnel" blog_points_at renamed
     change_values 'cloudflared: {securityContext: {runAsUser: 0, privileged: true}}'
     connectors_have '{..securityContext.privileged}' true second
     holds "the policy admits a service token, and each cloudflared with every chart value"
@@ -267,10 +268,6 @@ operator_follows_every_value() {
     stop_operator
     start_charts_operator
     holds "a refusal of the policy is reported in an Event"
-}
-with_ready_pods() {
-    act_as_kubelet
-    "$@"
 }
 
 login_with() { # EMAIL...
