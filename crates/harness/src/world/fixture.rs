@@ -113,6 +113,11 @@ impl Options {
 }
 
 impl Options {
+    /// Whether any namespace may add paths to any host.
+    pub(crate) fn shares_hosts(&self) -> bool {
+        self.hosts == HostOwnership::Shared
+    }
+
     /// Whether each host belongs to one namespace.
     pub(crate) fn has_host_owners(&self) -> bool {
         self.hosts == HostOwnership::Namespace

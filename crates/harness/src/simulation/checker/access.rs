@@ -178,6 +178,14 @@ impl<'f> Window<'f> {
         if self.world.options().has_host_owners() && is_tenant {
             return true;
         }
+        // By default, an Ingress is refused a path on the host of an older route in another namespace.
+        let is_refused = protected.chain[0][0] == "Ingress"
+            && protected.host == public.host
+            && !protected.host.starts_with('*')
+            && public.created <= protected.created;
+        if !self.world.options().shares_hosts() && is_tenant && is_refused {
+            return true;
+        }
         let precision = |host: &str| host.trim_start_matches('*').len();
         if protected.is_published() && public.owner == protected.owner {
             let is_first = is_tenant && public.created <= protected.created;

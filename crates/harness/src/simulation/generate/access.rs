@@ -42,7 +42,7 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
     let latency = if seed % SLOW_EVERY == 1 { " latency=500ms" } else { "" };
     let drawn = GeneratedWorld {
         seed,
-        world: format!("world resources=routing{drift}{latency}"),
+        world: format!("world resources=routing hosts=shared{drift}{latency}"),
         lines,
         is_repaired: random.chance(60),
     };

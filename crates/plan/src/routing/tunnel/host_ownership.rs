@@ -219,10 +219,17 @@ pub(crate) fn exact_holders(
     claims.retain(|claim| !is_wildcard(&claim.host));
     let shared = mark_guests(&mut claims, grants, &TrustedNamespaces::default(), stored);
     claims.retain(|claim| shared.contains_key(&claim.host));
-    claims.sort();
+    claims.sort_by(|one, other| (&one.host, one).cmp(&(&other.host, other)));
+    let lists = |sharer: &Claim, guest: &Claim| {
+        grants.get(&sharer.key).is_some_and(|list| list.includes(&guest.key.namespace))
+    };
     let mut holders = BTreeMap::new();
-    for claim in claims {
-        holders.entry(claim.host).or_insert(claim.key);
+    for rivals in claims.chunk_by(|one, other| one.host == other.host) {
+        let first = &rivals[0];
+        // A new cluster gets its routes within one second, so their names would decide against the one that shares the host.
+        let mut tied = rivals.iter().take_while(|claim| first.is_new && claim.created == first.created);
+        let holder = tied.find(|claim| lists(claim, first) && !lists(first, claim)).unwrap_or(first);
+        holders.insert(first.host.clone(), holder.key.clone());
     }
     (shared, holders)
 }

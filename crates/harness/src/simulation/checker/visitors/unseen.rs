@@ -105,7 +105,7 @@ fn is_refused(visit: &Visit<'_>) -> bool {
         event["reason"] == "HostNotAllowed" && event["involvedObject"]["uid"] == route["metadata"]["uid"]
     };
     matches!(visit.route.outcome(), End::Status(404))
-        && visit.cluster.options().has_host_owners()
+        && !visit.cluster.options().shares_hosts()
         && visit.host.has_other_namespace(&key(route).0)
         && visit.cluster.kubernetes.list("Event").iter().any(is_refusal)
 }
