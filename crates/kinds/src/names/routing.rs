@@ -28,6 +28,8 @@ pub const PROVIDER_KIND: &str = "AccessIdentityProvider";
 pub const WORKER_ROUTE_KIND: &str = "WorkerRoute";
 /// The kind that has an address at `workers.dev`.
 pub const WORKER_KIND: &str = "WorkerScript";
+/// The field of that kind that turns the address on.
+pub const WORKERS_DEV: &str = "workersDev";
 /// The kind that has an address at `pages.dev`.
 pub const PAGES_KIND: &str = "PagesProject";
 /// The kind that has an address at `r2.dev`.

@@ -61,7 +61,8 @@ pub struct Reach {
     pub address: Option<String>,
 }
 
-/// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account.
+/// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account. For the Workers, a
+/// "parent" is one of them, and the list has its switches for `workers.dev`.
 pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
 
 /// What a deletion or an update would leave open to anyone.

@@ -1,11 +1,11 @@
 //! Finds the addresses at which strangers get what a host keeps behind its login.
 
 use kinds::Reason;
-use kinds::names::routing::APPLICATION_KIND;
+use kinds::names::routing::{APPLICATION_KIND, WORKERS_DEV};
 
 use super::facts::Facts;
 use super::result::{Access, LoginGap, Repair, State, Trace, link_at};
-use super::site::{OpenAddress, PREVIEWS_ENABLED, Product, R2_DEV, Site, SiteId, WORKERS_DEV};
+use super::site::{OpenAddress, PREVIEWS_ENABLED, Product, R2_DEV, Site, SiteId};
 use super::tracer::{Followed, Tracer};
 use crate::model::finding::{Entry, Step};
 

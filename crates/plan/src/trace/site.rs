@@ -4,15 +4,14 @@ use std::collections::BTreeSet;
 use std::ops::Not;
 
 use kinds::hooks::domain_name::is_below;
-use kinds::names::routing::{BUCKET_KIND, PAGES_KIND, WORKER_KIND};
+use kinds::names::routing::{BUCKET_KIND, PAGES_KIND, WORKER_KIND, WORKERS_DEV};
 use kinds::{Kind, Resource, names};
 use serde::{Deserialize, Serialize};
 
 use crate::model::MemberId;
 use crate::model::policy::forbids_writes;
 
-/// The fields of a spec that turn an address on or off.
-pub(super) const WORKERS_DEV: &str = "workersDev";
+/// The fields of a spec that turn an address on or off, besides [`WORKERS_DEV`].
 pub(super) const PREVIEWS_ENABLED: &str = "previewsEnabled";
 pub(super) const R2_DEV: &str = "r2Dev";
 

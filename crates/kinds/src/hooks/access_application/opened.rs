@@ -13,7 +13,7 @@ use crate::hooks::pool_tunnels::{active, host_of, pools_of, tunnel_of};
 use crate::hooks::worker_route;
 use crate::json::{items, text};
 use crate::names::routing::{
-    BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN, WORKER_ROUTE_KIND,
+    BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN, WORKER_KIND, WORKER_ROUTE_KIND,
 };
 use crate::table::{Lister, Opened};
 
@@ -198,8 +198,21 @@ fn served_outside_zones(host: &str, list: &mut Lister<'_>) -> Option<String> {
     let is_served = if is_below(host, "pages.dev") {
         list("PagesProject", None).iter().any(|it| is_below(host, text(it, "subdomain")))
     } else {
-        is_below(host, "workers.dev")
-            && list("WorkerScript", None).iter().any(|it| it["id"].as_str() == host.split('.').next())
+        is_below(host, "workers.dev") && serves_worker(host.split('.').next().unwrap_or_default(), list)
     };
     is_served.then(|| host.to_owned())
+}
+
+/// Whether a Worker or its previews are turned on at a name that starts with this label. An unread switch counts as on.
+fn serves_worker(label: &str, list: &mut Lister<'_>) -> bool {
+    let mut is_served = false;
+    for worker in list(WORKER_KIND, None) {
+        let name = text(&worker, "id");
+        for (own, switch) in [(name.to_owned(), "enabled"), (format!("*-{name}"), "previews_enabled")] {
+            if matches_pattern(label, &own, '.') {
+                is_served |= list(WORKER_KIND, Some(name)).iter().all(|switches| switches[switch] != false);
+            }
+        }
+    }
+    is_served
 }

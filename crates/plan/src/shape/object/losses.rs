@@ -122,6 +122,17 @@ impl Search<'_> {
         None
     }
 
+    /// Returns the switches for a Worker's addresses at `workers.dev`, if they could be read.
+    fn switches(&mut self, worker: &str) -> Option<Value> {
+        let (kind, account) = (kinds::kind(names::routing::WORKER_KIND)?, self.context.account);
+        let path = kind.field(names::routing::WORKERS_DEV)?.separate_call()?.path;
+        let read = Request::new(Method::Get, path, &[account, worker]).ok().map(|call| (call, None));
+        match self.response(kind, read)? {
+            ReadResponse::One(switches) => Some(switches),
+            ReadResponse::Many { .. } | ReadResponse::Failed(_) => None,
+        }
+    }
+
     fn add(&mut self, kind: &Kind, object: &Value) {
         let id = kind.id_of(object).unwrap_or_default().to_owned();
         // A document always exists, and has no description while it is empty.
@@ -268,6 +279,9 @@ impl Search<'_> {
         let Some(opens) = kind.hooks.exposure.opens else { return };
         let known = self.losses.unread.len();
         let opened = opens(resource, &mut |kind, parent| {
+            if let (names::routing::WORKER_KIND, Some(worker)) = (kind, parent) {
+                return Vec::from_iter(self.switches(worker));
+            }
             let lists =
                 kinds::kind(kind).map(|kind| ObjectList::all(kind, account, parent.unwrap_or(account)));
             let mut objects = Vec::new();

@@ -146,7 +146,9 @@ impl Live {
         let has_all_zones = wanted.unusable.is_empty()
             && !wanted.hosts.is_empty()
             && wanted.credentials.iter().any(|credential| !credential.has_only_sites);
-        let unread = wanted.unusable.iter().map(unusable).collect();
+        // An address of a site that cannot be read is no fault.
+        let unread =
+            if wanted.hosts.is_empty() { Vec::new() } else { wanted.unusable.iter().map(unusable).collect() };
         let mut live = Self { unread, is_predicted, has_all_zones, ..Self::default() };
         for Credential { account, accounts, .. } in &wanted.credentials {
             live.accounts.extend(accounts.iter().map(|name| (name.clone(), account.clone())));

@@ -1,6 +1,7 @@
 //! Chooses the reads that show the addresses of sites. Their failure is never reported, because such an address is no fault.
 
 use cf_api::request::{Method, Request};
+use kinds::names::routing::WORKERS_DEV;
 use kinds::table::Field;
 
 use super::reads::{LiveRead, Wanted};
@@ -9,7 +10,7 @@ use crate::limits::SITE_READS_MAX;
 use crate::model::finding::Step;
 use crate::trace::checked::Unread;
 use crate::trace::facts::Facts;
-use crate::trace::site::{Product, R2_DEV, SiteId, WORKERS_DEV};
+use crate::trace::site::{Product, R2_DEV, SiteId};
 
 /// The account's subdomain at `workers.dev`, which has no kind.
 const SUBDOMAIN_PATH: &str = "/accounts/{parent}/workers/subdomain";
