@@ -147,6 +147,31 @@ pub(super) async fn visit(
     }
 }
 
+/// Requests an `http` URL of a host whose route asks for HTTPS. The first answer decides.
+pub(super) async fn visit_plain(client: &Client, url: &Url) -> (Verdict, String) {
+    let head = match client.get(url).await {
+        Ok(head) => head,
+        // A name that does not resolve has failed over HTTPS already.
+        Err(failure) => return (Verdict::Skipped, of_failure(&failure).1),
+    };
+    let (verdict, text) = match head.answer(url) {
+        Answer::NotFromEdge => {
+            (Verdict::Skipped, "unknown, because the answer is not from Cloudflare's edge")
+        }
+        Answer::Challenge => {
+            (Verdict::Skipped, "unknown, because Cloudflare answers with a challenge; try it in a browser")
+        }
+        Answer::Redirect(Some(target)) if target.scheme() == "https" => {
+            (Verdict::Passed, "plain HTTP is redirected to HTTPS")
+        }
+        _ => (
+            Verdict::Warning,
+            "the host answers plain HTTP, although its route asks for HTTPS; turn on Always Use HTTPS for the zone",
+        ),
+    };
+    (verdict, format!("{text} ({})", head.evidence()))
+}
+
 impl Chain {
     fn is_own(&self, target: &Url) -> bool {
         self.requested.iter().all(|url| url.origin() == target.origin())
@@ -195,7 +220,7 @@ impl Chain {
             ),
             (Answer::FromCache | Answer::GotIn, Promise::LoginWithExceptions) => (
                 Skipped,
-                "unknown, because the request gets in, but a policy admits some addresses or devices without a login",
+                "unknown, because the request gets in, but a policy admits some addresses without a login",
             ),
             (Answer::FromCache | Answer::GotIn, Promise::Unknown) => (
                 Skipped,
