@@ -128,6 +128,8 @@ pub(crate) struct Inventory {
     /// The objects in the order of [`kinds::KINDS`], so that each comes after those that it can refer to.
     pub(crate) objects: Vec<Object>,
     pub(crate) unread: Vec<Unread>,
+    /// The records of the ownership registry, if its zone was read.
+    pub(super) registry: Vec<Value>,
     /// The fields and other details that could not be read, each with the reason, and where.
     pub(crate) unread_parts: BTreeMap<String, Vec<String>>,
     /// The kinds that are selected, or that an exported object asked for.

@@ -11,12 +11,13 @@ use futures::{StreamExt, TryStreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export, ZONE_SCOPE};
 use kinds::hooks::dns_record::is_of_email_routing;
-use kinds::json::put;
+use kinds::json::{put, text};
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::{GrantedOn, Lifecycle, Parents, UploadRoute};
 use kinds::{Kind, Resource};
 use operator::reader::{Reader, is_temporary};
 use plan::model::{ReadFault, ReadResponse, unexpected_response};
+use plan::registry::is_reserved;
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
@@ -141,6 +142,8 @@ impl Reading<'_> {
                 }
                 Some(Object::new(&list, Some(parent), position, wire, state.clone()))
             };
+            let is_of_registry = |wire: &&Value| kind.name == RECORD && is_reserved(text(wire, "name"));
+            self.inventory.registry.extend(result.iter().flatten().filter(is_of_registry).cloned());
             match result {
                 Ok(objects) => self.inventory.objects.extend(objects.into_iter().zip(1..).filter_map(object)),
                 // The default jurisdiction comes first, and shows whether the token may read the product.

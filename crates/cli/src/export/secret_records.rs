@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 
 use futures::{StreamExt, stream};
 use kinds::hooks::dns_record::has_secret;
-use kinds::json::text;
 use kinds::names;
 use kinds::upload::HIDDEN;
 use kube::Client;
 use operator::reader::Reader;
-use plan::registry::{self, Registry};
+use plan::registry::Registry;
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
@@ -69,11 +68,9 @@ async fn ids_in_cluster(client: &Client, server: &str) -> Option<BTreeSet<String
 
 /// Returns the records of the registry, which may be in a zone that `--zone` leaves out.
 async fn registry_records(inventory: &Inventory, reader: &Reader, account: &str) -> Vec<Value> {
-    let is_of_registry =
-        |object: &&Object| object.kind().name == RECORD && registry::is_reserved(text(&object.wire, "name"));
-    let listed =
-        Vec::from_iter(inventory.objects.iter().filter(is_of_registry).map(|object| object.wire.clone()));
-    let (Some(kind), true) = (kinds::kind(RECORD), listed.is_empty()) else { return listed };
+    let (Some(kind), true) = (kinds::kind(RECORD), inventory.registry.is_empty()) else {
+        return inventory.registry.clone();
+    };
     let is_unread = |object: &&Object| object.kind().name == ZONE && object.state == State::Unselected;
     let zones = inventory.objects.iter().filter(is_unread).take(ZONES_SEARCHED_MAX);
     let search = async |zone: &Object| {

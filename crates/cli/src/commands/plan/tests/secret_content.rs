@@ -121,6 +121,15 @@ fn no_plan_shows_a_credential_that_a_rule_sets() {
         assert!(json!(world.cloudflare.objects_of("rule")[0].json).to_string().contains("Bearer covert-2"));
         let deletion = ask(world, Ask::delete(&rule("Bearer covert-2"))).await.unwrap();
         assert_hidden(&json::render(&deletion).to_string());
+    });
+    in_world(Options::default(), async |world| {
+        let zone = world.cloudflare.add_zone(ACCOUNT_ID, "example.com", sandbox::cloudflare::Plan::Free);
+        let headers = json!({ "Authorization": { "operation": "set", "value": "Bearer covert-3" } });
+        let rule = json!({
+            "phase": "http_request_late_transform", "action": "rewrite", "expression": "true",
+            "action_parameters": { "headers": headers },
+        });
+        world.cloudflare.put_object("rule", &zone, &rule).unwrap();
         let exported = export(world, "").await.unwrap();
         assert!(
             exported.summary.contains("its header Authorization has a credential"),
