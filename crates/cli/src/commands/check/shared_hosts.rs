@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::names::ALLOWED_NAMESPACES;
-use plan::routing::index::new_paths::Unshared;
+use plan::routing::model::Unshared;
 use plan::trace::declared::Routes;
 
 use super::report::{Report, Verdict};

@@ -8,20 +8,6 @@ use crate::dns::zone::{Zone, zone_of};
 use crate::routing::model::https::AlwaysHttps;
 use crate::routing::model::{Exposed, Notice, RouteState, Wakes};
 
-#[derive(Debug, Default)]
-pub(crate) struct HttpsSettings {
-    /// By account ID, and then by zone ID.
-    pub(crate) by_account: BTreeMap<String, BTreeMap<String, AlwaysHttps>>,
-    /// The accounts whose settings are to be read again before the next drift check.
-    pub(crate) due: BTreeSet<String>,
-}
-
-impl HttpsSettings {
-    pub(crate) fn get(&self, account: &str, zone: &str) -> Option<AlwaysHttps> {
-        self.by_account.get(account)?.get(zone).copied()
-    }
-}
-
 /// The IDs of those `zones` in which a route asks for HTTPS.
 pub(crate) fn zones_asked_for<'z>(view: &RoutingView, zones: &'z [Zone]) -> BTreeSet<&'z str> {
     let hosts =

@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::Key;
 
 use super::holders::OtherHolders;
-use super::https::HttpsSettings;
 use super::last_sync::{AccountZones, LastRecordsSync, Predicted, Reported};
 use super::mass_removal::PendingRemovals;
 use super::requested::Requests;
 use super::stored_marks::GatewayMarks;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::model::{MemberId, RouteKey};
+use crate::routing::model::https::HttpsSettings;
 use crate::routing::model::{Moment, Notice};
 
 /// The state of routing that no list of objects brings back. Each process starts with the default.

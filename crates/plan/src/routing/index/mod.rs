@@ -21,7 +21,7 @@ pub(crate) mod last_sync;
 mod marks;
 pub(crate) mod mass_removal;
 mod memory;
-pub mod new_paths;
+mod new_paths;
 pub mod observation;
 pub mod preview;
 pub mod previous;

@@ -12,21 +12,12 @@ use crate::RouteKey;
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::is_wildcard;
 use crate::model::finding::{Finding, Scope};
-use crate::routing::model::{Exposed, Exposure, HostOwnership, Notice, RouteState, Severity, covering};
+use crate::routing::model::{
+    Exposed, Exposure, HostOwnership, Notice, RouteState, Severity, Unshared, covering,
+};
 use crate::routing::source::ingress::INGRESS;
 use crate::routing::tunnel::host_ownership::{self, Served};
 use crate::routing::tunnel::live_paths::{self, LivePath};
-
-/// An Ingress that keeps paths on another namespace's host only because they are live.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Unshared {
-    /// The route that holds the host.
-    pub holder: RouteKey,
-    /// The host.
-    pub host: String,
-    /// The Ingress.
-    pub guest: RouteKey,
-}
 
 impl Index {
     /// Whether it must be known what every tunnel serves before the rules or records of `view` are written.

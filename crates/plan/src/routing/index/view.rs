@@ -9,13 +9,12 @@ use std::sync::Arc;
 use kinds::{Key, Resource};
 
 use super::Index;
-use super::new_paths::Unshared;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::covers;
 use crate::model::RouteKey;
 use crate::routing::model::{
-    Assignment, Exposed, HoldReason, Notice, RouteState, Selection, is_frozen, is_observed,
+    Assignment, Exposed, HoldReason, Notice, RouteState, Selection, Unshared, is_frozen, is_observed,
 };
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;

@@ -1,6 +1,6 @@
 //! Defines a route's request for HTTPS. Only the zone's setting Always Use HTTPS can meet it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Reason;
 
@@ -76,5 +76,20 @@ impl HttpsRequest {
         let reason = if is_fault { Reason::PlainHTTP } else { Reason::TLSIgnored };
         let finding = Finding { step: Step::Zone, ..Finding::new(reason, Scope::Hosts(hosts)) };
         Some(Notice::OfSource(Severity::Advisory, Reason::TLSIgnored, text, Box::new(finding)))
+    }
+}
+
+/// The settings that have been read.
+#[derive(Debug, Default)]
+pub(crate) struct HttpsSettings {
+    /// By account ID, and then by zone ID.
+    pub(crate) by_account: BTreeMap<String, BTreeMap<String, AlwaysHttps>>,
+    /// The accounts whose settings are to be read again before the next drift check.
+    pub(crate) due: BTreeSet<String>,
+}
+
+impl HttpsSettings {
+    pub(crate) fn get(&self, account: &str, zone: &str) -> Option<AlwaysHttps> {
+        self.by_account.get(account)?.get(zone).copied()
     }
 }

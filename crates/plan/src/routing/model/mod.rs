@@ -38,7 +38,7 @@ pub(crate) use self::options::OptOut;
 pub(crate) use self::options::{Options, OriginSettings};
 pub use self::path_report::{PathOutcome, PathReport};
 pub(crate) use self::protection::{is_frozen, is_observed};
-pub use self::restrictions::Ungranted;
+pub use self::restrictions::{Ungranted, Unshared};
 pub use self::sources::ANY_ROUTES;
 pub(crate) use self::sources::{ANY_ROUTE, CLASS, CLASSES, SourceSettings, key};
 pub use self::wakes::{Moment, Wakes};

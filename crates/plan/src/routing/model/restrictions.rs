@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 
+use crate::RouteKey;
+
 /// The parts of a route that would reach beyond its namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Restrictions {
@@ -38,4 +40,15 @@ impl std::fmt::Display for Ungranted {
             service.namespace
         )
     }
+}
+
+/// An Ingress that keeps paths on another namespace's host only because they are live.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Unshared {
+    /// The route that holds the host.
+    pub holder: RouteKey,
+    /// The host.
+    pub host: String,
+    /// The Ingress.
+    pub guest: RouteKey,
 }

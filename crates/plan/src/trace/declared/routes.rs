@@ -12,12 +12,11 @@ use super::{https, refusals, unserved};
 use crate::dns::tunnel_target;
 use crate::model::finding::{Impact, Scope, Step};
 use crate::model::{Event, MemberId, RouteKey};
-use crate::routing::index::new_paths::Unshared;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{
     Exposed, HoldReason, HostOwnership, Notice, Objects, PathOutcome, Role, RouteState, RoutingConfig,
-    SERVICE, Severity, WatchScope,
+    SERVICE, Severity, Unshared, WatchScope,
 };
 use crate::routing::source::{RouteSource, Topology, was_served};
 use crate::routing::tunnel::ungranted::close_reported;
