@@ -71,7 +71,7 @@ connector_settles_under_admission() {
   "volumeMounts": [{"name": "origin-ca", "mountPath": "/etc/origin-ca", "readOnly": true}]
 }
 FILE
-    apply_policies --set-json "cloudflared=$(<"$scratch/admitted.json")"
+    apply_policies "$(<"$scratch/admitted.json")"
     create_tenant admitted
     start_webhook
     add_tunnel
@@ -153,7 +153,7 @@ connector_is_reported_and_rolls() {
   ]}}
 }
 FILE
-    apply_policies --set-json "cloudflared=$(<"$scratch/crowded.json")"
+    apply_policies "$(<"$scratch/crowded.json")"
     create_tenant crowded
     add_tunnel
     start_operator crowded "${flags[@]}" --cloudflared-token-interval 1s --metrics-bind-address 127.0.0.1:0

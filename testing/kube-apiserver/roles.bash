@@ -16,13 +16,13 @@ tenant_is_forbidden() { forbidden "$1" --as "$TENANT" -n "$TENANT" "${@:2}"; }
 # The operator's own requests in the audit log, without those that kubectl has made in its name.
 requests() { audited | grep -vF '"impersonatedUser"'; }
 
-# apply_policies FLAG...: the chart's admission policies, for the ServiceAccount of deploy/rbac.
+# apply_policies JSON: the chart's admission policies, for the ServiceAccount of deploy/rbac and that customization of cloudflared.
 apply_policies() {
     # The API server takes a moment to load a changed policy, and only a new one shows when it has.
     quietly delete --ignore-not-found validatingadmissionpolicy/kflare-operator
     eventually "the earlier policy is gone" operator_runs_anything
     "${HELM:-$(.ci/tool helm)}" template kflare deploy/charts/kflare --namespace kflare-system --set crds.enabled=false \
-        --show-only templates/admission.yaml "$@" | quietly apply -f -
+        --show-only templates/admission.yaml --set-json "cloudflared=$1" --set cloudflared.productionDefaults=false | quietly apply -f -
     eventually "the policies are enforced" policies_are_enforced
 }
 operator_runs_anything() { k --as "$OPERATOR" create deployment other --image other --dry-run=server; }
