@@ -123,7 +123,11 @@ fn no_plan_shows_a_credential_that_a_rule_sets() {
         assert_hidden(&json::render(&deletion).to_string());
     });
     in_world(Options::default(), async |world| {
-        let zone = world.cloudflare.add_zone(ACCOUNT_ID, "example.com", sandbox::cloudflare::Plan::Free);
+        let zone = world.cloudflare.add_zone(
+            harness::world::ACCOUNT_ID,
+            "example.com",
+            sandbox::cloudflare::Plan::Free,
+        );
         let headers = json!({ "Authorization": { "operation": "set", "value": "Bearer covert-3" } });
         let rule = json!({
             "phase": "http_request_late_transform", "action": "rewrite", "expression": "true",
