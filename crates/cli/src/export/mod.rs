@@ -5,6 +5,7 @@ pub mod arguments;
 pub mod cloudflared;
 pub(crate) mod convert;
 pub(crate) mod coverage;
+mod details;
 pub mod external_dns;
 pub(crate) mod foreign;
 pub(crate) mod names;

@@ -2,26 +2,25 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::rc::Rc;
 
 use anyhow::{anyhow, bail};
 use cf_api::error::{ApiError, Class};
 use futures::{StreamExt, TryStreamExt, stream};
-use http::header::CONTENT_TYPE;
-use kinds::export::{Download, DownloadedFile, Export, ZONE_SCOPE};
+use kinds::export::{Export, ZONE_SCOPE};
 use kinds::hooks::dns_record::is_of_email_routing;
-use kinds::json::{put, text};
+use kinds::json::text;
 use kinds::names::routing::CONFIGURATION_KIND;
-use kinds::table::{GrantedOn, Lifecycle, Parents, UploadRoute};
+use kinds::table::{GrantedOn, Lifecycle, Parents};
 use kinds::{Kind, Resource};
 use operator::reader::{Reader, is_temporary};
-use plan::model::{ReadFault, ReadResponse, unexpected_response};
+use plan::model::ReadFault;
 use plan::registry::is_reserved;
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
+use super::details::{details, get};
 use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
 use super::{coverage, foreign, names, page_rules, settings};
 use crate::cloudflare::{NOT_ENABLED, TOKEN, described, is_in_zone, objects};
@@ -29,9 +28,6 @@ use crate::output::progress::ProgressHandle;
 
 /// The number of reads under way at once. The rate limit, not this number, decides how long a large export takes.
 pub(super) const CONCURRENT_READS: usize = 8;
-
-/// The response header that names a Worker's main module.
-const ENTRY_POINT: &str = "cf-entrypoint";
 
 /// R2's error codes for a jurisdiction that the account lacks, and for an account without R2. Both come with HTTP 403,
 /// but no permission helps.
@@ -408,94 +404,4 @@ fn rejected(error: &ApiError) -> anyhow::Error {
         "Cloudflare rejected the token in {TOKEN}: check that it is an active API token ({})",
         error.text()
     )
-}
-
-async fn get(
-    reader: &Reader,
-    list: &ObjectList,
-    template: &'static str,
-    id: &str,
-) -> Result<Value, ReadFault> {
-    reader.one(&list.get(template, id).ok_or_else(unexpected_response)?).await
-}
-
-/// Completes the object from its own endpoints. Returns the fields that the token may not read, each with the reason.
-pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<Vec<String>, ReadFault> {
-    let mut unread = Vec::new();
-    let (kind, list, id) = (object.kind(), Rc::clone(&object.list), object.id().to_owned());
-    if kind.routes.list.is_none() || kind.fields.iter().any(|field| !field.listed) {
-        object.wire = get(reader, &list, kind.routes.item, &id).await?;
-    }
-    // Several fields can share an endpoint.
-    let mut results: BTreeMap<&str, Result<Value, ReadFault>> = BTreeMap::new();
-    for field in kind.fields {
-        let Some((call, read)) = field.own_call.and_then(|call| Some((call, call.read?))) else { continue };
-        let request = list.get(call.path, &id).ok_or_else(unexpected_response)?;
-        let value = match read.paging {
-            Some(paging) => match reader.list(&request, paging).await {
-                // A field of another product stays unmanaged if the token may not read that product.
-                Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => {
-                    unread.push(settings::unread(kind, field.name, call.permission, &fault));
-                    continue;
-                }
-                items => {
-                    Some(items?.iter().flat_map(|item| (kind.hooks.conversion.entries)(item, &id)).collect())
-                }
-            },
-            None => {
-                let result = match results.remove(call.path) {
-                    Some(result) => result,
-                    None => reader.one(&request).await,
-                };
-                results.insert(call.path, result.clone());
-                let response = result.clone().map_or_else(ReadResponse::Failed, ReadResponse::One);
-                match plan::shape::means_empty(&read, &response) {
-                    true => Some(json!([])),
-                    false => result?.pointer(read.at).cloned(),
-                }
-            }
-        };
-        let value = value.filter(|value| value.is_array() == field.is_separate_set());
-        put(&mut object.wire, field.wire, value.ok_or_else(unexpected_response)?);
-    }
-    if let Some(route) = kind.content_routes() {
-        object.download = Some(download(reader, &list, route, &id).await?);
-    }
-    Ok(unread)
-}
-
-async fn download(
-    reader: &Reader,
-    list: &ObjectList,
-    route: UploadRoute,
-    id: &str,
-) -> Result<Download, ReadFault> {
-    let settings = get(reader, list, route.settings, id).await?;
-    let (headers, bytes) =
-        reader.download(&list.get(route.content, id).ok_or_else(unexpected_response)?).await?;
-    let header =
-        |name: &str| headers.get(name).map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
-    let content_type = header(CONTENT_TYPE.as_str()).unwrap_or_default();
-    let Ok(boundary) = multer::parse_boundary(&content_type) else {
-        let content_type = content_type.split(';').next().unwrap_or_default().trim().to_owned();
-        return Ok(Download {
-            settings,
-            entry: None,
-            files: vec![DownloadedFile { name: String::new(), content_type, bytes }],
-        });
-    };
-    let mut parts = multer::Multipart::new(stream::iter([Ok::<_, Infallible>(bytes)]), boundary);
-    let mut files = Vec::new();
-    while let Some(part) = parts.next_field().await.map_err(|_| unexpected_response())? {
-        let name = part.name().unwrap_or_default().to_owned();
-        let content_type = part.content_type().map(|it| it.essence_str().to_owned()).unwrap_or_default();
-        files.push(DownloadedFile {
-            name,
-            content_type,
-            bytes: part.bytes().await.map_err(|_| unexpected_response())?.into(),
-        });
-    }
-    // Without the header, only a single module is known to be the main one.
-    let entry = header(ENTRY_POINT).or_else(|| (files.len() != 1).then(String::new));
-    Ok(Download { settings, entry, files })
 }

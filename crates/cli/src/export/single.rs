@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, State};
-use super::{convert, read};
+use super::{convert, details};
 use crate::output::progress::ProgressHandle;
 use crate::{cloudflare, manifest};
 
@@ -32,7 +32,7 @@ pub(crate) async fn compare(
         let mut object = Object::new(&Rc::new(list.clone()), parent, 1, wire.clone(), State::Assumed);
         if list.kind.name == kind.name {
             object.state = State::Selected;
-            read::details(reader, &mut object)
+            details::details(reader, &mut object)
                 .await
                 .map_err(|fault| anyhow!(cloudflare::described(&fault)))?;
         } else if let [field] = list.kind.identity.key
