@@ -472,7 +472,9 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody
+                              can pass some checks, such as that for the WARP app,
+                              so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -1041,7 +1043,9 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody
+                              can pass some checks, such as that for the WARP app,
+                              so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -1639,7 +1643,9 @@ spec:
                             - commonName
                             type: object
                           devicePosture:
-                            description: A device that passes a posture check.
+                            description: A device that passes a posture check. Anybody
+                              can pass some checks, such as that for the WARP app,
+                              so name your users as well.
                             properties:
                               accountID:
                                 description: ID of the account that it belongs to.
@@ -2566,7 +2572,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -3115,7 +3123,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -3671,7 +3681,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -5033,7 +5045,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -5582,7 +5596,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -6149,7 +6165,9 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
-                      description: A device that passes a posture check.
+                      description: A device that passes a posture check. Anybody can
+                        pass some checks, such as that for the WARP app, so name your
+                        users as well.
                       properties:
                         accountID:
                           description: ID of the account that it belongs to.
@@ -23259,9 +23277,9 @@ spec:
                 x-kubernetes-list-type: atomic
               crons:
                 description: 'Cron triggers in UTC, such as `*/5 * * * *`. They call
-                  the Worker''s `scheduled` handler. An empty list removes all triggers.
-                  Write weekdays as names, such as `MON-FRI`: unlike in a CronJob,
-                  1 is Sunday, 7 is Saturday, and 0 is refused.'
+                  the Worker''s `scheduled` handler. If this has never been set, kflare
+                  leaves the triggers alone. Write weekdays as names, such as `MON-FRI`:
+                  unlike in a CronJob, 1 is Sunday, 7 is Saturday, and 0 is refused.'
                 items:
                   maxLength: 1024
                   pattern: ^ *\S+( +\S+){4} *$
@@ -23494,8 +23512,10 @@ spec:
                 - enabled
                 type: object
               previewsEnabled:
-                description: Whether each version of the Worker is public at a preview
-                  URL on `workers.dev`. If unset, kflare leaves that alone.
+                description: 'Whether each version of the Worker is public at a preview
+                  URL on `workers.dev`. Removing the field closes these URLs, and
+                  so does `workersDev: false` while it is unset. Otherwise kflare
+                  leaves them alone.'
                 type: boolean
               queueConsumers:
                 description: All queues whose messages go to the Worker's `queue`
@@ -23597,8 +23617,8 @@ spec:
                 type: object
               workersDev:
                 description: Whether the Worker is public at its `workers.dev` address.
-                  If unset, kflare leaves that alone. Preview URLs follow `previewsEnabled`,
-                  not this field.
+                  Removing the field closes the address. If it has never been set,
+                  kflare leaves that alone.
                 type: boolean
             required:
             - accountRef
