@@ -115,7 +115,34 @@ fn an_application_that_covers_each_address_ends_the_warning() {
         perform(runner, &steps).await;
         write!(out, "# in the dashboard\n{}", described(&runner.world).await).unwrap();
     });
-    expect![[r#""#]].assert_eq(&out);
+    expect![[r##"
+        # ["docs.sandbox-01234567.workers.dev/admin"]
+        Ok *-docs.sandbox-01234567.workers.dev public
+        Warning docs.example.com partly public Access (AccessApplication default/docs): strangers get the same content at docs.sandbox-01234567.workers.dev and *-docs.sandbox-01234567.workers.dev; set spec.workersDev and spec.previewsEnabled to false on WorkerScript default/docs, or add both to spec.destinations of the AccessApplication
+        Ok docs.sandbox-01234567.workers.dev partly public
+        # ["docs.sandbox-01234567.workers.dev"]
+        Ok *-docs.sandbox-01234567.workers.dev public
+        Warning docs.example.com partly public Access (AccessApplication default/docs): strangers get the same content at *-docs.sandbox-01234567.workers.dev; set spec.previewsEnabled to false on WorkerScript default/docs, or add it to spec.destinations of the AccessApplication
+        Ok docs.sandbox-01234567.workers.dev behind Access
+        # ["docs.sandbox-01234567.workers.dev", "*-docs.sandbox-01234567.workers.dev"]
+        Ok *-docs.sandbox-01234567.workers.dev behind Access
+        Ok docs.example.com behind Access
+        Ok docs.sandbox-01234567.workers.dev behind Access
+        # no deployment
+        Ok docs.example.com behind Access
+        Ok docs.pages.dev behind Access
+        # a deployment
+        Ok *.docs.pages.dev public
+        Warning docs.example.com partly public Access (AccessApplication default/docs): strangers get the same content at *.docs.pages.dev; add it to spec.destinations of the AccessApplication
+        Ok docs.pages.dev behind Access
+        # both covered
+        Ok *.docs.pages.dev behind Access
+        Ok docs.example.com behind Access
+        Ok docs.pages.dev behind Access
+        # in the dashboard
+        Ok docs.example.com behind Access
+        Ok wrangled.sandbox-01234567.workers.dev behind Access
+    "##]].assert_eq(&out);
 }
 
 #[test]

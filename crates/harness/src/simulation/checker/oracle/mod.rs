@@ -41,6 +41,7 @@ pub(in crate::simulation) use self::settings::{INBOX, SETTINGS_MODELS, SettingsM
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
 use super::{account, grants, ready};
 use crate::simulation::history::History;
+use crate::simulation::object::{is_ready, text};
 use crate::world::World;
 
 /// The kinds that are drawn and checked generically. A kind comes after those that it references.
@@ -129,10 +130,31 @@ impl Oracle {
     pub(super) fn explains(self, subject: &Subject<'_>, reason: &str, message: &str) -> bool {
         match self {
             Self::Custom(_) => subject.is_explained_by_cloudflare(reason, message),
+            Self::Model(_) if reason == "AccessApplicationNotReady" && awaits_login(subject) => true,
             Self::Model(model) => model.explains(subject, reason),
             Self::Settings(model) => model.explains(subject, reason),
             Self::Rule => rule::explains(subject, reason, message),
             Self::ManagedTransform => managed_transform::explains(subject, reason),
         }
     }
+}
+
+/// Whether the subject is a custom domain, and an application for its host is not Ready.
+fn awaits_login(subject: &Subject<'_>) -> bool {
+    let field = match subject.kind {
+        "WorkerCustomDomain" => "/spec/hostname",
+        "R2CustomDomain" => "/spec/domain",
+        "PagesDomain" => "/spec/name",
+        _ => return false,
+    };
+    let is_for_host = |application: &&Value| {
+        text(application, "/spec/domain").split('/').next() == Some(text(subject.object, field))
+    };
+    subject
+        .world
+        .kubernetes
+        .list("AccessApplication")
+        .iter()
+        .filter(is_for_host)
+        .any(|application| !is_ready(application))
 }
