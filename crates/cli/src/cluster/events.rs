@@ -12,7 +12,7 @@ use operator::limits::NEW_LEADER_PERIOD;
 use plan::MemberId;
 use plan::model::finding::Finding;
 use plan::routing::index::blocked_hosts;
-use plan::routing::model::events::is_about_standby;
+use plan::routing::model::events::{is_about_plain_http, is_about_standby};
 use plan::trace::{Checked, HostCheck};
 use serde_json::Value;
 
@@ -129,6 +129,7 @@ impl Events {
                 is_before_sync = true;
             } else if !is_before_sync
                 || OUTLASTING_A_SYNC.contains(&event.reason)
+                || is_about_plain_http(event)
                 || is_about_standby(event.reason)
             {
                 annotated_reasons.extend(is_annotated.then_some(event.reason));

@@ -109,3 +109,10 @@ impl Notice {
         Event { normal, reason, note: one_line(&self.to_string(), NOTE_BYTES_MAX), finding }
     }
 }
+
+/// Whether a Warning says that a host answers plain HTTP. That depends on the zone, so a sync of the route does not end it.
+#[must_use]
+pub fn is_about_plain_http(event: &Event) -> bool {
+    event.reason == Reason::TLSIgnored
+        && event.finding.as_ref().is_some_and(|finding| finding.step == Step::Zone)
+}

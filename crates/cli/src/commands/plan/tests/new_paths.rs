@@ -91,7 +91,7 @@ fn a_plan_predicts_that_an_added_restriction_closes_its_host() {
         let said = view(&plan_of(world, &edit).await);
         assert!(said.contains("shop.example.com goes down"), "{said}");
         // The operator has listed the Ingress again before the edit.
-        run(world).await;
+        world.settle().await;
         carry_out(world, &edit).await;
         let host = followed(&read(world, world.ways().0).await, HOST, None);
         assert!(host.cause().unwrap().contains("cannot enforce annotation"), "{host:?}");

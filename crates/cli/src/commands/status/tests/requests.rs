@@ -63,9 +63,13 @@ fn cname(name: &str, content: &str) -> String {
 fn a_redirect_to_https_takes_no_host_down_unless_nothing_else_serves_it() {
     let redirect = gateway() + &site("redirect", "http", &format!("{{{TO_HTTPS}}}"));
     let serving = site("site", "https", &format!("{{{TO_WEB}}}"));
-    let check =
-        assert_verdict(&(redirect.clone() + &serving), Expected { host: SITE, ..warns("has no effect") });
+    let check = assert_verdict(
+        &(redirect.clone() + &serving),
+        Expected { host: SITE, ..warns("answers plain HTTP") },
+    );
     assert!(check.contains("warn  HTTPRoute default/redirect") && !check.contains("FAIL"), "{check}");
+    let redirecting = "cf set zone-settings example.com always_use_https=on\n".to_owned();
+    assert_verdict(&(redirecting + &redirect + &serving), Expected { host: SITE, ..OK });
     let down = fails(&["kflare_host_down HTTPRoute RuleSkipped"], "has no effect");
     assert_verdict(&redirect, Expected { host: SITE, ..down });
 }
@@ -151,8 +155,9 @@ fn a_rule_that_kflare_has_closed_is_no_edit_in_the_dashboard() {
     let down = fails(&["kflare_host_down Ingress AccessNotReady"], "cannot enforce annotation nginx.ingress");
     let check = assert_verdict(&steps, Expected { host: SITE, ..down });
     assert!(!check.contains("RuleChanged") && !check.contains("reconcile-at"), "{check}");
-    // A path that was public before stays so.
-    assert_verdict("annotate ingress/web nginx.ingress.kubernetes.io/auth-type=basic", warns("auth-type"));
+    // A route that is live with its restriction at the start stays public.
+    let steps = "crash\nannotate ingress/web nginx.ingress.kubernetes.io/auth-type=basic\nstart";
+    assert_verdict(steps, warns("auth-type"));
 }
 
 #[test]
@@ -173,7 +178,10 @@ fn plain_http_to_a_port_for_tls_is_a_doubt_until_the_protocol_is_named() {
         (tls.clone() + &ingress("kflare.dev/backend-protocol: https"), Expected { host: SITE, ..OK }),
         (tls.clone() + &route, doubt),
         (plain + &route, Expected { host: SITE, ..OK }),
-        (r#"patch ingress/web {"spec": {"tls": [{"hosts": ["web.example.com"]}]}}"#.to_owned(), OK),
+        (
+            r#"patch ingress/web {"spec": {"tls": [{"hosts": ["web.example.com"]}]}}"#.to_owned(),
+            warns("answers plain HTTP"),
+        ),
     ] {
         let check = assert_verdict(&steps, expected);
         assert!(!check.contains("FAIL") && check.matches("plain HTTP").count() <= 1, "{check}");

@@ -267,7 +267,9 @@ fn add_rules(
         }
     }
     exposed.https = https_request(rules, hosts);
-    for rule in rules.iter().filter(|rule| !rule.redirects_to_https) {
+    // Beside other rules, a redirect has only the Warning about plain HTTP, which ends once the zone redirects.
+    let only_redirects = rules.iter().all(|rule| rule.redirects_to_https);
+    for rule in rules.iter().filter(|rule| only_redirects || !rule.redirects_to_https) {
         let own = destination(exposed, rule, options);
         for (host, listener) in hosts {
             let closed =
