@@ -76,8 +76,8 @@ impl Live {
     /// Takes the outcome of a read, after all its objects.
     pub fn end(&mut self, read: &LiveRead, outcome: Result<(), ReadFault>) {
         let Subject { kind, parent, id, .. } = &read.subject;
-        if Product::of(kind).is_some() {
-            return self.end_site(&read.subject, &outcome);
+        if let Some(product) = Product::of(kind) {
+            return self.end_site(product, &read.subject, &outcome);
         }
         let outcome = match (outcome, id) {
             (Err(ReadFault::Api(error)), Some(id))
@@ -118,6 +118,10 @@ impl Live {
 
     /// Judges the applications, once no read is left.
     pub fn finish(&mut self) {
+        self.skipped = match (self.skipped.take(), self.skipped_site.take()) {
+            (Some(logins), Some(site)) => Some(format!("{logins}; {site}")),
+            (logins, site) => logins.or(site),
+        };
         let is_known = |account: &String| {
             let of_account = |subject: &&Subject| {
                 subject.kind == APPLICATION_KIND && subject.parent == *account && !subject.is_organization()

@@ -1,4 +1,4 @@
-//! Chooses the reads that show the addresses of sites. Their failure is never reported, because such an address is no fault.
+//! Chooses the reads that show the addresses of sites. Their failure is a note and no warning, because such an address is no fault.
 
 use cf_api::request::{Method, Request};
 use kinds::names::routing::WORKERS_DEV;

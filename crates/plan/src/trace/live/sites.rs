@@ -32,9 +32,18 @@ impl Live {
         self.sites.insert(subject.clone(), Some(site));
     }
 
-    pub(super) fn end_site(&mut self, subject: &Subject, outcome: &Result<(), ReadFault>) {
+    pub(super) fn end_site(&mut self, product: Product, subject: &Subject, outcome: &Result<(), ReadFault>) {
         let is_absent = matches!(outcome, Err(ReadFault::Api(error)) if error.class() == Class::NotFound);
         self.sites.entry(subject.clone()).or_insert(is_absent.then(LiveSite::default));
+        let why = match outcome {
+            Err(ReadFault::Api(error)) if !is_absent => error.text(),
+            Err(ReadFault::Cause(cause)) => cause.to_string(),
+            Err(ReadFault::Api(_)) | Ok(()) => return,
+        };
+        let (domain, name) = (product.domain(), subject.id.as_deref().unwrap_or("the account"));
+        self.skipped_site.get_or_insert(format!(
+            "an open address may be missed: cannot read that of {name} at {domain}: {why}"
+        ));
     }
 
     /// Applies a write of a dry run to the site of its resource, if that has one in these facts.

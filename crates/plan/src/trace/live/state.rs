@@ -22,8 +22,10 @@ use crate::trace::strangers::{LoginMethod, Lookup, Reference, Rules};
 pub struct Live {
     /// What could not be read.
     pub unread: Vec<Unread>,
-    /// Says what the token may not read of Access, although the check does not depend on it.
+    /// Says what the token may not read of Access, although the check does not depend on it, and which address was not read.
     pub skipped: Option<String>,
+    /// The first failure to read the addresses of a site, until it is part of `skipped`.
+    pub(super) skipped_site: Option<String>,
     /// The part of `unread` that says nothing about the token's permissions, and so may end by itself.
     pub(in crate::trace) interrupted: Vec<Unread>,
     /// Whether it shows the writes of a dry run, which has neither connections nor the records of custom domains.
