@@ -22,8 +22,11 @@ const WORLD_CHANCE: usize = 25;
 const EVENTS_MAX: usize = 12;
 
 const DOMAIN: &str = "sites.test";
-/// The name of the Worker, the project and the bucket, and of their resources.
+/// The name of the Worker, and of the resources.
 pub(super) const SITE: &str = "handbook";
+/// The checkers find claims by an object's ID, which is its name, so the other sites have their own.
+const PROJECT: &str = "site-pages";
+const BUCKET: &str = "site-files";
 /// The name of a Worker that has no resource.
 const DEPLOYED: &str = "wrangled";
 
@@ -67,7 +70,7 @@ fn first_lines() -> Vec<String> {
     let adopted =
         json!({ "name": "sites", "namespace": "default", "annotations": { ADOPTION_POLICY: "adopt" } });
     let [worker, deployed, pages, bucket] = LABELS.map(|label| format!("{label}.{DOMAIN}"));
-    let target = format!("{SITE}.pages.dev");
+    let target = format!("{PROJECT}.pages.dev");
     let staff = json!([{ "emailDomain": { "domain": "example.com" } }]);
     vec![
         format!("cf create zone {DOMAIN} status=active"),
@@ -81,14 +84,14 @@ fn first_lines() -> Vec<String> {
         resource(
             PAGES_KIND,
             SITE,
-            &json!({ "accountRef": account, "name": SITE, "productionBranch": "main" }),
+            &json!({ "accountRef": account, "name": PROJECT, "productionBranch": "main" }),
         ),
         resource(
             POLICY_KIND,
             SITE,
             &json!({ "accountRef": account, "name": SITE, "decision": "allow", "include": staff }),
         ),
-        resource(BUCKET_KIND, SITE, &json!({ "accountRef": account, "name": SITE })),
+        resource(BUCKET_KIND, SITE, &json!({ "accountRef": account, "name": BUCKET })),
         resource(
             "WorkerCustomDomain",
             SITE,
@@ -139,7 +142,7 @@ fn login(random: &mut Random, label: &str) -> String {
     let mut addresses = match label {
         "worker" => of_worker(SITE),
         DEPLOYED => of_worker(DEPLOYED),
-        "pages" => vec![format!("{SITE}.pages.dev")],
+        "pages" => vec![format!("{PROJECT}.pages.dev")],
         _ => Vec::new(),
     };
     addresses.retain(|_| random.chance(50));
