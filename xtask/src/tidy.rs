@@ -106,12 +106,13 @@ fn source(path: &str, text: &str, complaints: &mut Vec<String>) {
     }
 }
 
-/// Keeps routing usable by other sources. Comments, tests, DNSPublisher, the lists of sources and the migration from STRRL may
-/// name Ingresses.
+/// Keeps routing usable by other sources. Comments, tests, DNSPublisher, the lists of sources, the annotations of other
+/// controllers and the migration from STRRL may name Ingresses.
 fn ingress_words(path: &str, text: &str, complaints: &mut Vec<String>) {
     let exempt = [
         "/publisher/",
         "/routing/source/ingress/",
+        "/routing/source/foreign.rs",
         "/routing/source/mod.rs",
         "/routing/model/sources.rs",
         "/routing/tunnel/migration.rs",

@@ -433,7 +433,7 @@ reasons! {
     /// Event: another controller keeps changing a field that kflare writes, so kflare retries with backoff. The message
     /// names its field manager. Stop one of the two from managing the object.
     FieldConflict => Wait,
-    /// With `--trusted-namespaces` or `--host-ownership=namespace`, a host belongs to another namespace. Ask that namespace
+    /// A host belongs to another namespace. Ask that namespace
     /// to list yours in the annotation `kflare.dev/allowed-namespaces`. Also an Event on a route, which gets no new rule for
     /// that host.
     HostNotAllowed => Wait,

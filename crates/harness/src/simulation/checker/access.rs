@@ -183,7 +183,7 @@ impl<'f> Window<'f> {
             && protected.host == public.host
             && !protected.host.starts_with('*')
             && public.created <= protected.created;
-        if !self.world.options().shares_hosts() && is_tenant && is_refused {
+        if !self.world.options().shares_hosts() && is_tenant && Excuse::RefusedRoute.covers(is_refused) {
             return true;
         }
         let precision = |host: &str| host.trim_start_matches('*').len();
@@ -311,6 +311,25 @@ mod tests {
             let steps = ["apply ../ingress/class.yaml ../ingress/web.yaml\nstart", first, second, "crash"];
             assert_eq!(objects_to(&steps.join("\nadvance 5s\n"), &open), is_open, "{first}");
         }
+    }
+
+    #[test]
+    fn only_the_route_of_an_older_namespace_may_answer_for_a_protected_ingress() {
+        let backend = json!({ "service": { "name": "web", "port": { "number": 80 } } });
+        let paths = json!([{ "path": "/admin", "pathType": "Prefix", "backend": backend }]);
+        let admin = json!({
+            "apiVersion": "networking.k8s.io/v1", "kind": "Ingress",
+            "metadata": { "name": "admin", "namespace": "kflare-system", "annotations": { ACCESS: "login" } },
+            "spec": { "ingressClassName": "cloudflare-tunnel", "rules": [{ "host": "web.example.com", "http": { "paths": paths } }] },
+        });
+        let (admin, web) = (format!("apply {admin}"), "apply ../ingress/web.yaml");
+        let open =
+            json!({ "hostname": "web.example.com", "service": "http://web.default.svc.cluster.local:80" });
+        for (first, second, is_open) in [(web, &*admin, false), (&admin, web, true)] {
+            let steps = format!("apply ../ingress/class.yaml\n{first}\nadvance 5s\n{second}\nadvance 5s");
+            assert_eq!(objects_to(&steps, &open), is_open, "{first}");
+        }
+        crate::simulation::excuses::assert_refused(&[Excuse::RefusedRoute]);
     }
 
     #[test]

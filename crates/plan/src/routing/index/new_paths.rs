@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use jiff::Timestamp;
 use kinds::Reason;
 use kinds::names::ALLOWED_NAMESPACES;
 
@@ -11,11 +12,13 @@ use super::view::RoutingView;
 use crate::RouteKey;
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::is_wildcard;
+use crate::limits::AWAITING_PRUNE_MAX;
 use crate::model::finding::{Finding, Scope};
+use crate::routing::model::access::forwards;
 use crate::routing::model::{
     Exposed, Exposure, HostOwnership, Notice, RouteState, Severity, Unshared, covering,
 };
-use crate::routing::source::ingress::INGRESS;
+use crate::routing::source::RouteSource;
 use crate::routing::tunnel::host_ownership::{self, Served};
 use crate::routing::tunnel::live_paths::{self, LivePath};
 
@@ -39,7 +42,8 @@ impl Index {
         for position in 0..view.exposed.len() {
             let routed = &view.exposed[position];
             let guest = routed.exposed.route.key.clone();
-            if guest.kind != INGRESS.kind || routed.exposed.standing == RouteState::Going {
+            let needs_share = RouteSource::of(guest.kind).is_some_and(|source| source.needs_share);
+            if !needs_share || routed.exposed.standing == RouteState::Going {
                 continue;
             }
             let is_shared = |host: &str, holder: &RouteKey| {
@@ -88,10 +92,39 @@ impl Index {
             ));
             served.push(&by_status);
         }
-        let all = Vec::from_iter(view.exposed.iter_mut().map(|routed| &mut routed.exposed));
+        let moved = self.moved_routes(view);
+        let all = view.exposed.iter_mut().map(|routed| &mut routed.exposed);
+        let all = Vec::from_iter(all.filter(|route| !moved.contains(&route.route.key)));
         let (shared, holders) = host_ownership::exact_holders(&all, &view.grants, &served, stored);
         view.shared_hosts = shared;
         holders
+    }
+
+    /// Returns the deleted routes that serve nothing in their grace period, and whose host a recent route names. They have moved
+    /// with their Services, and holding the host would only keep it down. An older rival may be a test copy, so it must wait.
+    fn moved_routes(&self, view: &RoutingView) -> BTreeSet<RouteKey> {
+        let routes = view.exposed.iter().map(|routed| &routed.exposed);
+        let (lingering, others): (Vec<_>, Vec<_>) =
+            routes.partition(|route| route.route.created == Timestamp::MAX);
+        let mut newest = BTreeMap::new();
+        for route in
+            others.iter().filter(|route| !lingering.is_empty() && route.standing != RouteState::Going)
+        {
+            for host in route.named_hosts() {
+                let created = newest.entry(host).or_insert(route.route.created);
+                *created = route.route.created.max(*created);
+            }
+        }
+        let has_moved = |route: &&&Arc<Exposed>| {
+            let key = &route.route.key;
+            let deleted =
+                self.row(key.kind, &key.key()).and_then(|row| row.object().metadata.deletion_timestamp);
+            let is_recent =
+                |created: &Timestamp| deleted.is_some_and(|deleted| deleted <= *created + AWAITING_PRUNE_MAX);
+            !route.served().iter().any(|path| forwards(&path.service))
+                && route.named_hosts().any(|host| newest.get(host).is_some_and(is_recent))
+        };
+        lingering.iter().filter(has_moved).map(|route| route.route.key.clone()).collect()
     }
 
     /// The paths that any tunnel serves on the hosts that have these holders.

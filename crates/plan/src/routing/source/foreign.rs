@@ -61,7 +61,8 @@ const PLAIN_WORDS: [(Feature, &str); 2] = [
 ];
 
 /// The words with which such a name turns the feature off, or applies it to something other than visitors.
-const OTHER_MEANINGS: &str = "no skip disable disabled cors origin origins limit ratelimit checksum";
+const OTHER_MEANINGS: &str =
+    "no skip disable disabled cors origin origins limit ratelimit checksum contact owner team docs";
 
 /// The parts of the prefixes of tools that serve no requests. Their names often mention a login, as in `checksum/oauth-secret`.
 const NOT_CONTROLLERS: [&str; 9] = [

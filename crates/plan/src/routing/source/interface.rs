@@ -33,6 +33,8 @@ pub struct RouteSource {
     pub(crate) class_flags: &'static str,
     /// The scheme of a route's origins unless an annotation sets it. Empty if each origin has its own.
     pub(crate) scheme: &'static str,
+    /// Whether a new path needs a share of the host by default. A Gateway's listeners say who may attach routes.
+    pub(crate) needs_share: bool,
     /// Corrects a route's misspelled protective annotations, given the value of `--deletion-guards`.
     pub(crate) correct: fn(&mut Meta, bool),
     /// Returns the objects of a kind that a route references.

@@ -1,6 +1,6 @@
 //! Closes a route that relies on another controller to keep visitors out.
 
-use kinds::names::ingress::{ACCESS, PUBLIC};
+use kinds::names::{ACCESS, PUBLIC};
 use kinds::resource::Meta;
 
 use super::foreign;

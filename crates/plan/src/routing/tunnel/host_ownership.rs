@@ -36,7 +36,7 @@ pub(crate) type SharedHosts = BTreeMap<String, SharedHost>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SharedHost {
     pub(crate) namespaces: BTreeSet<String>,
-    /// The one of them that holds it, if that is certain enough to be stored.
+    /// The namespace that holds it, if that is certain enough to be stored.
     pub(crate) holder: Option<String>,
 }
 
@@ -217,15 +217,29 @@ pub(crate) fn exact_holders(
 ) -> (SharedHosts, BTreeMap<String, RouteKey>) {
     let mut claims = claims(all, tunnels);
     claims.retain(|claim| !is_wildcard(&claim.host));
-    let shared = mark_guests(&mut claims, grants, &TrustedNamespaces::default(), stored);
+    let mut shared = mark_guests(&mut claims, grants, &TrustedNamespaces::default(), stored);
     claims.retain(|claim| shared.contains_key(&claim.host));
     claims.sort_by(|one, other| (&one.host, one).cmp(&(&other.host, other)));
     let lists = |sharer: &Claim, guest: &Claim| {
         grants.get(&sharer.key).is_some_and(|list| list.includes(&guest.key.namespace))
     };
+    let mut whole_hosts = BTreeSet::new();
+    for route in all {
+        let roots = route.named().iter().filter(|exposure| matches!(&*exposure.path.text, "" | "/"));
+        whole_hosts.extend(
+            roots.filter_map(|root| root.host.as_deref()).map(|host| (host, &route.claimant(host).key)),
+        );
+    }
     let mut holders = BTreeMap::new();
     for rivals in claims.chunk_by(|one, other| one.host == other.host) {
         let first = &rivals[0];
+        // A holder whose route is away, as in a reinstall, gets the host back, unless a new route has taken all of it.
+        let has_moved = first.is_new && whole_hosts.contains(&(first.host.as_str(), &first.key));
+        if let (false, Some(holder), Some(host)) =
+            (has_moved, stored.get(&first.host), shared.get_mut(&first.host))
+        {
+            host.holder = Some(holder.clone());
+        }
         // A new cluster gets its routes within one second, so their names would decide against the one that shares the host.
         let mut tied = rivals.iter().take_while(|claim| first.is_new && claim.created == first.created);
         let holder = tied.find(|claim| lists(claim, first) && !lists(first, claim)).unwrap_or(first);

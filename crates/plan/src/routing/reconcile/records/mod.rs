@@ -202,10 +202,8 @@ impl Records {
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
     fn snapshot(zone: &str, class: Class, time: Timestamp, cx: &mut UnitContext<'_>) -> Flow<Self> {
         let view = cx.index.view();
-        if view.as_ref().is_some_and(|view| cx.index.needs_served_hosts(view))
-            && cx.index.has_unread_tunnel()
-            && cx.index.zone(zone).is_some()
-        {
+        let needs_rules = view.as_ref().is_some_and(|view| cx.index.needs_served_hosts(view));
+        if needs_rules && cx.index.has_unread_tunnel() && cx.index.zone(zone).is_some() {
             // Only the live rules say which routes may use their hosts. Their reconcile queues a zone without a digest.
             cx.index.memory.records.entry(zone.to_owned()).or_default().desired_digest = None;
             return end(NextCheck::Wait);

@@ -53,6 +53,7 @@ pub(crate) const ROUTES: RouteSource = RouteSource {
     class_fields: "spec.parentRefs, the Gateway's listeners and its GatewayClass",
     class_flags: "--gateway-controller-name",
     scheme: "",
+    needs_share: false,
     explain_unserved: unserved::explain,
     correct: misspelled::correct,
     references: native::references,

@@ -63,6 +63,7 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
     },
     declared_paths: declared_paths::read,
     address: status::address,
+    needs_share: true,
     explain_unserved: unserved::explain,
     status: StatusForm::Address(status::with_address),
 };
