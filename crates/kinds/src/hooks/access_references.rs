@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::nested::{exchange, names, pointer};
-use crate::json::text;
+use crate::json::{items, text};
 use crate::table::Reference;
 
 const INCLUDE: &str = "include";
@@ -49,6 +49,23 @@ pub fn with_ids(spec: &Value, ids: &[(&Reference, &str, Option<&str>)]) -> Value
         }
     }
     spec
+}
+
+/// Whether those whom a policy includes would need less to get in. Both are canonical forms of a policy, or of an application
+/// with its own policies.
+#[must_use]
+pub fn loosens(stored: &Value, wanted: &Value) -> bool {
+    let loses_a_rule =
+        |list: &str| items(stored, list).iter().any(|rule| !items(wanted, list).contains(rule));
+    let loosens_own = |old: &Value| {
+        items(wanted, "policies")
+            .iter()
+            .any(|new| new.is_object() && new["name"] == old["name"] && loosens(old, new))
+    };
+    stored["decision"] != wanted["decision"] && wanted["decision"] != "deny"
+        || loses_a_rule("require")
+        || loses_a_rule("exclude")
+        || items(stored, "policies").iter().any(loosens_own)
 }
 
 #[cfg(test)]

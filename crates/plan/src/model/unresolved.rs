@@ -7,7 +7,9 @@
 use std::borrow::Cow;
 
 use kinds::Key;
-use kinds::hooks::access_references::{admitting_policy, with_ids};
+use kinds::hooks::access_references::{admitting_policy, loosens, with_ids};
+use kinds::names::routing::GROUP_KIND;
+use kinds::spelling::nearest;
 use kinds::table::Reference;
 use kinds::{Reason, Resource};
 use serde_json::Value;
@@ -40,8 +42,13 @@ impl<'m> Sent<'m> {
         format!("{}={}{policy}", self.target, self.id)
     }
 
-    fn kind(&self) -> Option<&str> {
-        self.target.split('/').next()
+    fn name(&self) -> &str {
+        self.target.rsplit('/').next().unwrap_or_default()
+    }
+
+    /// Whether both have the same kind, and are included by the same policy.
+    fn is_in_place_of(&self, other: &Self) -> bool {
+        self.target.split('/').next() == other.target.split('/').next() && self.policy == other.policy
     }
 }
 
@@ -62,11 +69,12 @@ fn uses<'m>(member: &'m Member, context: &Context<'_>, live: &Value) -> Vec<Used
     let named = Vec::from_iter(references.flat_map(|reference| {
         reference.targets(&member.object).map(move |(place, key)| (reference, place, target(reference, &key)))
     }));
-    let (mut recorded, mut dropped, mut live_text) = (Vec::new(), Vec::new(), String::new());
+    let (mut recorded, mut dropped, mut live_text) = (Vec::new(), Vec::<Sent<'_>>::new(), String::new());
     if !context.unresolved.is_empty() {
         (recorded, dropped) = (member.object.applied_fields().into_iter().filter_map(Sent::parse))
             .partition(|sent| named.iter().any(|(.., target)| *target == sent.target));
         live_text = live.to_string();
+        dropped.retain(|old| !old.id.is_empty() && live_text.contains(old.id));
     }
     let decide = |(reference, place, target): (&'static Reference, Cow<'static, str>, Cow<'static, str>)| {
         let lookup = member.references.get(&place);
@@ -88,9 +96,8 @@ fn uses<'m>(member: &'m Member, context: &Context<'_>, live: &Value) -> Vec<Used
             Some(Lookup::Found(resource)) if resource.ready().is_none() => None,
             Some(Lookup::Found(resource)) if !awaits_hand_over(reference, resource) => Some(sent),
             Some(Lookup::Found(_) | Lookup::Missing) if earlier.is_some() => Some(sent),
-            Some(Lookup::Found(_) | Lookup::Missing) => {
-                Some(replaced(&sent, &dropped, &live_text).unwrap_or(sent))
-            }
+            Some(Lookup::Found(_)) => Some(renamed(&sent, &dropped).unwrap_or(sent)),
+            Some(Lookup::Missing) => Some(mistyped(&sent, &dropped).unwrap_or(sent)),
             Some(Lookup::Unread | Lookup::Unknown(_)) | None => None,
         };
         Used { reference, place, sent }
@@ -104,15 +111,17 @@ fn awaits_hand_over(reference: &Reference, resource: &Resource) -> bool {
         || kinds::kind(reference.kind).is_some_and(|kind| resource.has_reason(kind.identity.conflict))
 }
 
-/// Returns the one reference that a new one has replaced. Its ID stays, so that a typo or a rename locks nobody out.
-fn replaced<'m>(new: &Sent<'m>, dropped: &[Sent<'m>], live_text: &str) -> Option<Sent<'m>> {
-    let mut candidates = dropped.iter().filter(|old| {
-        (old.kind(), old.policy) == (new.kind(), new.policy)
-            && !old.id.is_empty()
-            && live_text.contains(old.id)
-    });
+/// Returns the one reference that was dropped for that of a renamed resource. Its ID stays, so that nobody is locked out.
+fn renamed<'m>(new: &Sent<'m>, dropped: &[Sent<'m>]) -> Option<Sent<'m>> {
+    let mut candidates = dropped.iter().filter(|old| old.is_in_place_of(new));
     let (only, None) = (candidates.next()?, candidates.next()) else { return None };
     Some(only.clone())
+}
+
+/// The same for a reference that differs from a dropped one only by a slip in its name.
+fn mistyped<'m>(new: &Sent<'m>, dropped: &[Sent<'m>]) -> Option<Sent<'m>> {
+    let is_meant = |old: &&Sent<'_>| old.is_in_place_of(new) && nearest(new.name(), [old.name()]).is_some();
+    dropped.iter().find(is_meant).cloned()
 }
 
 /// Returns the hold of the first unresolved reference.
@@ -127,17 +136,28 @@ pub(crate) fn desired(member: &Member, context: &Context<'_>) -> Result<Option<D
         (Observed::Absent(_), Some(hold)) => return Err(hold),
         _ => return Ok(None),
     };
-    let (uses, mut ids) = (uses(member, context, live), Vec::new());
+    let frozen = |hold: &Hold| {
+        let message = format!("{}; until then, no edit of this {} applies", hold.message, member.kind.name);
+        Hold { message, ..hold.clone() }
+    };
+    let (uses, mut ids, mut outdated) = (uses(member, context, live), Vec::new(), None);
     for Used { reference, place, sent } in &uses {
-        if let (None, Some(hold)) = (sent, context.unresolved.get(place)) {
-            let message =
-                format!("{}; until then, no edit of this {} applies", hold.message, member.kind.name);
-            return Err(Hold { message, ..hold.clone() });
+        let id = sent.as_ref().map(|sent| sent.id).filter(|id| !id.is_empty());
+        match (context.unresolved.get(place), sent) {
+            (Some(hold), None) => return Err(frozen(hold)),
+            (Some(hold), Some(_)) if id.is_some() && reference.kind == GROUP_KIND => outdated = Some(hold),
+            _ => {}
         }
-        ids.push((*reference, &**place, sent.as_ref().map(|sent| sent.id).filter(|id| !id.is_empty())));
+        ids.push((*reference, &**place, id));
     }
     let desired = Desired::of(member.kind, &with_ids(&member.object.spec, &ids), &context.parents);
-    desired.map(Some).map_err(|invalid| Hold::new(Reason::InvalidSpec, invalid.to_string()))
+    let desired = desired.map_err(|invalid| Hold::new(Reason::InvalidSpec, invalid.to_string()))?;
+    let canonical = (member.kind.hooks.conversion.canonical)(live, &context.parents);
+    // A group that keeps its ID may have members that its spec lacks, and they must gain nothing.
+    match outdated {
+        Some(hold) if loosens(&canonical, &desired.canonical) => Err(frozen(hold)),
+        _ => Ok(Some(desired)),
+    }
 }
 
 /// Returns the hold to report for a member with unresolved references whose object is otherwise in sync.
