@@ -9,6 +9,7 @@ use kinds::names;
 use kinds::upload::HIDDEN;
 use kube::Client;
 use operator::reader::Reader;
+use plan::model::resources::account_kind;
 use plan::registry::Registry;
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
@@ -34,12 +35,12 @@ pub(crate) async fn mark(
     let mut registry = Registry { account: account.to_owned(), ..Registry::default() };
     registry.fold(registry_records(inventory, reader, account).await.into_iter(), false);
     let in_cluster = match cluster.await {
-        Ok((client, server)) => ids_in_cluster(&client, &server).await,
+        Ok((client, server)) => ids_in_cluster(&client, &server, account).await,
         Err(_) => None,
     };
     if in_cluster.is_none() && registry.clusters.is_empty() {
         inventory.notes.push(
-            "neither a cluster with kflare nor its registry could be read, so a record that takes its content from a Secret \
+            "neither a cluster with this account nor its registry could be read, so a record that takes its content from a Secret \
              is exported with that value; if you have one, export again with the cluster's kubeconfig"
                 .to_owned(),
         );
@@ -53,8 +54,13 @@ pub(crate) async fn mark(
     }
 }
 
-/// Returns the IDs of the records whose DNSRecords name a Secret, or `None` if those cannot be listed.
-async fn ids_in_cluster(client: &Client, server: &str) -> Option<BTreeSet<String>> {
+/// Returns the IDs of the records whose DNSRecords name a Secret, or `None` if those cannot be listed or the cluster is another
+/// account's.
+async fn ids_in_cluster(client: &Client, server: &str, account: &str) -> Option<BTreeSet<String>> {
+    let accounts = kinds::kind(account_kind())?;
+    let (known, id) =
+        (list::resources(client, server, accounts, &BTreeSet::new()).await.ok()??, accounts.identity.spec?);
+    known.iter().find(|resource| resource.spec.pointer(id).is_some_and(|id| id == account))?;
     let kind = kinds::kind(RECORD)?;
     let resources = list::resources(client, server, kind, &BTreeSet::new()).await.ok()??;
     let mut ids = BTreeSet::new();

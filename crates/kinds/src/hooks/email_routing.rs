@@ -76,11 +76,13 @@ fn unsafe_to_turn_on(apex_records: &Value) -> Option<String> {
              Cloudflare, remove the MX records of the apex yourself"
         ));
     }
-    let spf = contents("TXT").find(|it| it.starts_with("v=spf1") && it != SPF)?;
-    Some(format!(
-        "turning routing on would replace the SPF record {spf:?}; change that record to {SPF:?}, and add your other \
-         senders to it again once this resource is Ready"
-    ))
+    // The record is not quoted, because its content may come from a Secret.
+    contents("TXT").any(|content| content.starts_with("v=spf1") && content != SPF).then(|| {
+        format!(
+            "turning routing on would replace the SPF record of the apex; change that record to {SPF:?}, and add your \
+             other senders to it again once this resource is Ready"
+        )
+    })
 }
 
 fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {

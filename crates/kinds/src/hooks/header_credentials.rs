@@ -8,8 +8,10 @@ use crate::upload::HIDDEN;
 const HEADER_MAPS: [&str; 2] = ["header", "headers"];
 
 /// The words in a header's name that announce a credential.
-const WORDS: &str = "apikey auth authentication authorization authtoken bearer cookie credential credentials jwt key pass \
-    passwd password psk secret signature token verify";
+const WORDS: &str = "auth authentication authorization bearer cookie credential credentials jwt key pass passwd psk signature verify";
+
+/// The words that also count at the end of a longer one, as in `X-AccessToken`.
+const ENDINGS: [&str; 6] = ["accesskey", "apikey", "password", "secret", "secretkey", "token"];
 
 /// The beginnings of names that have such a word, or a random value, but no credential.
 const HARMLESS: [&str; 6] = ["access-control-", "cache-", "etag", "origin-trial", "set-cookie", "surrogate-"];
@@ -22,8 +24,12 @@ const RANDOM_BYTES_MIN: usize = 24;
 
 fn is_credential(name: &str, value: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    let is_announced = name.split(['-', '_', '.']).any(|word| WORDS.split(' ').any(|known| known == word));
-    let has_scheme = value.starts_with("Bearer ") || value.starts_with("Basic ") && !value.contains("realm=");
+    let is_announced = name.split(['-', '_', '.']).any(|word| {
+        WORDS.split(' ').any(|known| known == word) || ENDINGS.iter().any(|ending| word.ends_with(ending))
+    });
+    // Every JSON Web Token begins with `eyJ`.
+    let has_scheme = ["Bearer ", "Basic ", "eyJ"].iter().any(|start| value.starts_with(start))
+        && !value.contains("realm=");
     let is_random = value.len() >= RANDOM_BYTES_MIN
         && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=_-".contains(&byte))
         && value.contains(|letter: char| letter.is_ascii_digit())
@@ -126,6 +132,8 @@ mod tests {
             ("CF-Access-Client-Secret", "value", "hunter2", true),
             ("X-Origin-Verify", "value", "hunter2", true),
             ("X-From-Edge", "value", "9f86d081884c7d659a2feaa0c55ad015", true),
+            ("X-AccessToken", "value", "hunter2", true),
+            ("X-Identity", "value", "eyJhbGciOiJub25lIn0.e30.", true),
             ("X-Upstream", "value", "Bearer hunter2", true),
             ("Authorization", "expression", r#"concat("Bearer ", "hunter2")"#, true),
             (
