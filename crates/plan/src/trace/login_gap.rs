@@ -4,7 +4,7 @@ use kinds::Reason;
 use kinds::names::routing::{APPLICATION_KIND, WORKERS_DEV};
 
 use super::facts::Facts;
-use super::result::{Access, LoginGap, Repair, State, Trace, link_at};
+use super::result::{Access, Link, LoginGap, Repair, State, Trace, link_at};
 use super::site::{OpenAddress, PREVIEWS_ENABLED, Product, R2_DEV, Site, SiteId};
 use super::tracer::{Followed, Tracer};
 use crate::model::finding::{Entry, Step};
@@ -12,20 +12,32 @@ use crate::model::finding::{Entry, Step};
 /// Returns the sites that answer a request.
 pub(super) fn sites<'f>(facts: &'f Facts, trace: &Trace) -> Vec<(&'f SiteId, &'f Site)> {
     let serving = trace.links.iter().filter(|link| [Step::Worker, Step::Origin].contains(&link.step));
-    let ids = serving.filter_map(|link| facts.site_of.get(link.object.as_ref()?));
-    ids.filter_map(|id| facts.sites.get_key_value(id)).collect()
+    let site = |link: &Link| match &link.object {
+        Some(object) => facts.sites.get_key_value(facts.site_of.get(object)?),
+        // A record may point at a project whose domain was added in the dashboard.
+        None => facts.site_at(&link.name).filter(|(id, _)| id.product == Product::Pages),
+    };
+    serving.filter_map(site).collect()
 }
 
 /// Marks each path with a login whose site is also served without one.
 pub(super) fn mark(tracer: &Tracer<'_>, paths: &mut [Followed], is_one_url: bool) {
-    if tracer.facts.addresses.is_empty() || tracer.way.is_site_address {
+    if tracer.facts.addresses.is_empty() {
         return;
     }
     for followed in paths.iter_mut().filter(|followed| has_login(&followed.trace)) {
         for (id, site) in sites(tracer.facts, &followed.trace) {
+            // A login on the previews alone is the usual way to keep them private beside a public site.
+            let is_own = |address: &OpenAddress| !address.is_preview && address.host == tracer.host;
+            if tracer.way.is_site_address && !site.open.iter().any(is_own) {
+                continue;
+            }
             let start = &followed.trace.start;
             let is_exact = is_one_url || followed.trace.is_exact;
-            let open = site.open.iter().filter(|address| admits_strangers(tracer, address, start, is_exact));
+            let open = site
+                .open
+                .iter()
+                .filter(|address| !is_own(address) && admits_strangers(tracer, address, start, is_exact));
             let open = Vec::from_iter(open);
             if !open.is_empty() {
                 add(followed, (id, site), &open, tracer.is_live());
@@ -87,6 +99,10 @@ fn fix(id: &SiteId, site: &Site, open: &[&OpenAddress]) -> String {
         Vec::from_iter(names).join(" and ")
     };
     match id.product {
+        Product::Bucket if site.is_observed => "turn that address off in Cloudflare's dashboard".to_owned(),
+        Product::Worker if site.is_observed => {
+            format!("turn {them} off in the tool that deploys the Worker, or {}", cover(them))
+        }
         Product::Bucket => format!("set spec.{R2_DEV} to false on {}", site.object),
         Product::Pages => match open {
             // Each deployment gets an address of its own.

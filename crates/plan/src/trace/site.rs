@@ -112,6 +112,7 @@ impl Switches {
 pub(super) struct SiteResource {
     /// `None` until it has an object.
     pub(super) id: Option<SiteId>,
+    pub(super) is_observed: bool,
     pub(super) switches: Switches,
     /// Its address, if its status has that.
     pub(super) host: Option<String>,
@@ -120,10 +121,11 @@ pub(super) struct SiteResource {
 impl SiteResource {
     pub(super) fn of(product: Product, kind: &Kind, resource: &Resource) -> Self {
         let switch = |field: &str| resource.spec[field].as_bool();
+        let is_observed = forbids_writes(resource.annotation(names::MANAGEMENT_POLICY));
         let switches = match product {
             // Nothing turns it off.
             Product::Pages => Switches { address: Some(true), previews: None },
-            _ if forbids_writes(resource.annotation(names::MANAGEMENT_POLICY)) => Switches::default(),
+            _ if is_observed => Switches::default(),
             Product::Bucket => Switches { address: switch(R2_DEV), previews: None },
             Product::Worker => {
                 let address = switch(WORKERS_DEV);
@@ -139,17 +141,19 @@ impl SiteResource {
         });
         // A dry run does not know it.
         let host = resource.status_str("/subdomain").filter(|host| Product::at(host).is_some());
-        Self { id, switches, host: host.map(str::to_owned) }
+        Self { id, is_observed, switches, host: host.map(str::to_owned) }
     }
 }
 
 /// A site that the cluster manages, or sends requests to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Site {
-    /// Its resource, or else a custom domain or route that names it.
+    /// Its resource, or else a custom domain, route or record that names it.
     pub(super) object: MemberId,
     pub(super) switches: Switches,
     pub(super) is_in_sync: bool,
+    /// Whether its resource only observes it, so that no edit of the spec closes an address.
+    pub(super) is_observed: bool,
     /// Its address, if its status has that.
     pub(super) host: Option<String>,
     /// The hosts of its custom domains and routes.
@@ -162,7 +166,7 @@ impl Site {
     /// A site of which no manifest says anything.
     pub(super) fn new(object: MemberId) -> Self {
         let (switches, host, attached, open) = Default::default();
-        Self { object, switches, is_in_sync: true, host, attached, open }
+        Self { object, switches, is_in_sync: true, is_observed: false, host, attached, open }
     }
 
     /// Whether it has a resource. Otherwise Wrangler deploys it.

@@ -47,7 +47,9 @@ impl Facts {
         }));
         self.addresses.clear();
         for (id, site) in &mut self.sites {
-            let seen = by_id.get(id);
+            // A project that is known only from a record may have another name than its address, so a read may miss it.
+            let is_guessed = id.product == Product::Pages && !site.has_resource();
+            let seen = by_id.get(id).filter(|seen| seen.is_open || !is_guessed);
             let host = seen.and_then(|seen| seen.host.clone()).or_else(|| site.host.clone());
             let host =
                 host.unwrap_or_else(|| id.assumed_host(subdomains.get(&id.account).map(String::as_str)));
@@ -119,7 +121,11 @@ pub(super) fn way(facts: &Facts, host: &str) -> Way {
         return way;
     };
     way.links.push(Step::DNS.link(domain, Health::OK));
-    let name = if site.has_resource() { site.object.to_string() } else { format!("Worker {}", id.name) };
+    let name = match id.product {
+        _ if site.has_resource() => site.object.to_string(),
+        Product::Pages => format!("Pages project {}", id.name),
+        Product::Worker | Product::Bucket => format!("Worker {}", id.name),
+    };
     way.origin = Some(Link { name, ..Step::Origin.link_of(&site.object, Health::OK) });
     way.asked_by = Some(site.object.clone());
     way

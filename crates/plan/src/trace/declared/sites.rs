@@ -1,12 +1,13 @@
 //! Adds the Workers, Pages projects and buckets that the cluster manages or sends requests to.
 
+use kinds::Key;
 use kinds::hooks::access_application::split;
 
 use super::directory::Resources;
 use crate::model::resources::zone_kind;
 use crate::trace::facts::Facts;
 use crate::trace::resource::{Attachment, Details, ResourceFacts, SiteRef};
-use crate::trace::site::{Product, Site, SiteId, subdomain_in};
+use crate::trace::site::{Product, Site, SiteId, Switches, subdomain_in};
 
 pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
     // A resource that was refused says nothing about the site that it names.
@@ -18,6 +19,7 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
         let site = Site {
             switches: own.switches,
             is_in_sync: resource.is_in_sync(),
+            is_observed: own.is_observed,
             host: own.host.clone(),
             ..Site::new(resource.id.clone())
         };
@@ -41,6 +43,42 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
             _ => {}
         }
     }
+    add_targets_of_records(facts, all);
+}
+
+/// Adds the Pages projects that the record of a host with a login points at. They need no resource.
+fn add_targets_of_records(facts: &mut Facts, all: &Resources<'_>) {
+    let mut found = Vec::new();
+    for (host, named) in &facts.hosts {
+        for record in named.records.iter().filter(|record| record.is_proxied) {
+            let labels =
+                record.content.strip_suffix(Product::Pages.domain()).and_then(|rest| rest.strip_suffix('.'));
+            let Some(name) = labels.and_then(|labels| labels.rsplit('.').next()) else { continue };
+            let Some(account) = account_of(all, record.zone.as_ref()) else { continue };
+            let id = SiteId {
+                product: Product::Pages,
+                account: account.to_owned(),
+                name: name.to_owned(),
+                jurisdiction: None,
+            };
+            let site = Site {
+                switches: Switches { address: Some(true), previews: None },
+                host: Some(id.assumed_host(None)),
+                attached: [host.clone()].into(),
+                ..Site::new(record.id.clone())
+            };
+            if facts.has_login(&id, &site) {
+                found.push((id, site));
+            }
+        }
+    }
+    for (id, site) in found {
+        // A project's address may differ from its name.
+        match facts.sites.values_mut().find(|known| known.host == site.host) {
+            Some(known) => known.attached.extend(site.attached),
+            None => drop(facts.sites.entry(id).or_insert(site)),
+        }
+    }
 }
 
 fn attach(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, attachment: &Attachment) {
@@ -49,7 +87,7 @@ fn attach(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, atta
     }
     let id = match &attachment.site {
         Some(SiteRef::Resource(site)) => facts.site_of.get(site).cloned(),
-        Some(SiteRef::Named(name)) => account_of(all, attachment).map(|account| SiteId {
+        Some(SiteRef::Named(name)) => account_of(all, attachment.zone.as_ref()).map(|account| SiteId {
             product: Product::Worker,
             account: account.to_owned(),
             name: name.clone(),
@@ -63,8 +101,8 @@ fn attach(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, atta
     facts.site_of.insert(resource.id.clone(), id);
 }
 
-fn account_of<'r>(all: &Resources<'r>, attachment: &Attachment) -> Option<&'r str> {
-    match &all.named(zone_kind(), attachment.zone.as_ref()?)?.details {
+fn account_of<'r>(all: &Resources<'r>, zone: Option<&Key>) -> Option<&'r str> {
+    match &all.named(zone_kind(), zone?)?.details {
         Details::Zone { account, .. } => Some(account),
         _ => None,
     }

@@ -18,7 +18,7 @@ mod ingresses;
 mod limits;
 mod neighbours;
 mod new_paths;
-mod output;
+pub(crate) mod output;
 pub(crate) mod publishers;
 mod pull_request;
 mod rejected;

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::*;
 
-pub(super) const ZONE: &str = "\
+pub(crate) const ZONE: &str = "\
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata: {name: example-com}
@@ -14,7 +14,7 @@ spec: {name: example.com, accountRef: {name: main}}
 ---
 ";
 
-pub(super) fn record(name: &str, spec: &str) -> String {
+pub(crate) fn record(name: &str, spec: &str) -> String {
     format!(
         "apiVersion: kflare.dev/v1alpha1\nkind: DNSRecord\nmetadata: {{name: {name}}}\n\
          spec: {{zoneRef: {{name: example-com}}, name: {name}, {spec}}}\n---\n"

@@ -11,6 +11,7 @@ use super::*;
 use crate::commands::check::tests::checked;
 use crate::commands::plan::tests::addresses::{SITES, login, site, workers_dev};
 use crate::commands::plan::tests::clusters::{perform, with_runner};
+use crate::commands::plan::tests::output::{ZONE, record};
 
 const HOST: &str = "docs.example.com";
 
@@ -119,11 +120,11 @@ fn an_application_that_covers_each_address_ends_the_warning() {
         # ["docs.sandbox-01234567.workers.dev/admin"]
         Ok *-docs.sandbox-01234567.workers.dev public
         Warning docs.example.com partly public Access (AccessApplication default/docs): strangers get the same content at docs.sandbox-01234567.workers.dev and *-docs.sandbox-01234567.workers.dev; set spec.workersDev and spec.previewsEnabled to false on WorkerScript default/docs, or add both to spec.destinations of the AccessApplication
-        Ok docs.sandbox-01234567.workers.dev partly public
+        Warning docs.sandbox-01234567.workers.dev partly public Access (AccessApplication default/docs): strangers get the same content at *-docs.sandbox-01234567.workers.dev; set spec.previewsEnabled to false on WorkerScript default/docs, or add it to spec.destinations of the AccessApplication
         # ["docs.sandbox-01234567.workers.dev"]
         Ok *-docs.sandbox-01234567.workers.dev public
         Warning docs.example.com partly public Access (AccessApplication default/docs): strangers get the same content at *-docs.sandbox-01234567.workers.dev; set spec.previewsEnabled to false on WorkerScript default/docs, or add it to spec.destinations of the AccessApplication
-        Ok docs.sandbox-01234567.workers.dev behind Access
+        Warning docs.sandbox-01234567.workers.dev partly public Access (AccessApplication default/docs): strangers get the same content at *-docs.sandbox-01234567.workers.dev; set spec.previewsEnabled to false on WorkerScript default/docs, or add it to spec.destinations of the AccessApplication
         # ["docs.sandbox-01234567.workers.dev", "*-docs.sandbox-01234567.workers.dev"]
         Ok *-docs.sandbox-01234567.workers.dev behind Access
         Ok docs.example.com behind Access
@@ -134,7 +135,7 @@ fn an_application_that_covers_each_address_ends_the_warning() {
         # a deployment
         Ok *.docs.pages.dev public
         Warning docs.example.com partly public Access (AccessApplication default/docs): strangers get the same content at *.docs.pages.dev; add it to spec.destinations of the AccessApplication
-        Ok docs.pages.dev behind Access
+        Warning docs.pages.dev partly public Access (AccessApplication default/docs): strangers get the same content at *.docs.pages.dev; add it to spec.destinations of the AccessApplication
         # both covered
         Ok *.docs.pages.dev behind Access
         Ok docs.example.com behind Access
@@ -208,5 +209,41 @@ fn a_manifest_that_opens_an_address_is_judged_without_a_host_check() {
         assert!(open.cause().unwrap().contains("docs.<subdomain>.workers.dev"), "{open:?}");
         let covered = host(runner, login(&[&workers_dev("docs")])).await;
         assert_eq!((covered.state, covered.access), (State::Ok, Access::Protected));
+    });
+}
+
+#[test]
+fn a_record_that_points_at_a_pages_project_needs_no_other_resource_to_name_its_address() {
+    for name in ["docs", "other"] {
+        let steps = format!("cf create pages-project {name}\ncf create pages-domain {HOST} status=active");
+        with_runner(&steps, async |runner| {
+            let zone = ZONE.replace(
+                "{name: example-com}",
+                "{name: example-com, annotations: {kflare.dev/adoption-policy: adopt}}",
+            );
+            let record = record("docs", "type: CNAME, content: docs.pages.dev, proxied: true");
+            apply(&runner.world, &format!("{zone}{record}{}", login(&[])));
+            runner.world.set_host_check_interval(Some(Duration::from_secs(300)));
+            perform(runner, "advance 730s").await;
+            let (_, check) = checked(&runner.world).await;
+            assert!(check.contains("strangers get the same content at docs.pages.dev"), "{check}");
+            apply(&runner.world, &login(&["docs.pages.dev"]));
+            perform(runner, "advance 6m").await;
+            let (_, check) = checked(&runner.world).await;
+            assert!(!check.contains("pages.dev;"), "{check}");
+        });
+    }
+}
+
+#[test]
+fn a_login_on_a_sites_own_address_names_its_open_previews() {
+    let worker = site("worker", true).replace("workersDev: true", "workersDev: true, previewsEnabled: true");
+    with_site(&worker, async |runner| {
+        let own = workers_dev("docs");
+        apply(&runner.world, &login(&[]).replace(HOST, &own));
+        perform(runner, "advance 6m").await;
+        let text = described(&runner.world).await;
+        assert!(text.contains(&format!("Warning {own} partly public")), "{text}");
+        assert!(text.contains(&format!("the same content at *-{own}")), "{text}");
     });
 }
