@@ -136,6 +136,12 @@ pub const PATH_MATCH: &str = "kflare.dev/path-match";
 pub const ALLOW_DOT_SEGMENTS: &str = "kflare.dev/allow-dot-segments";
 /// Ingress annotation with the name of the AccessApplication that protects it.
 pub const ACCESS: &str = "kflare.dev/access";
+/// Route annotation with the addresses, mail domains and AccessPolicies, separated by commas, that may enter its hosts.
+pub const LOGIN: &str = "kflare.dev/login";
+/// Label on an AccessApplication that kflare creates, changes and deletes for [`LOGIN`]. The value is [`CREATED_FOR_LOGIN`].
+pub const CREATED_FOR: &str = "kflare.dev/created-for";
+/// The value of [`CREATED_FOR`].
+pub const CREATED_FOR_LOGIN: &str = "login";
 /// Ingress annotation. If `true`, it is served although it asks another controller to restrict access.
 pub const PUBLIC: &str = "kflare.dev/public";
 /// AccessApplication annotation. If `true`, it gets no warning although anybody can log in.
@@ -197,6 +203,12 @@ const LABEL_BYTES_MAX: usize = 63;
 
 /// Starts the label of a name that no label can hold. A hash of the name follows.
 pub(crate) const HASHED_LABEL: &str = "hash.";
+
+/// Whether a resource is the AccessApplication of the annotation [`LOGIN`].
+#[must_use]
+pub fn is_login(metadata: &crate::resource::Meta) -> bool {
+    metadata.labels.get(CREATED_FOR).is_some_and(|value| value == CREATED_FOR_LOGIN)
+}
 
 /// The value of the label that stores a Cloudflare ID.
 #[must_use]
