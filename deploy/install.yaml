@@ -25156,6 +25156,13 @@ rules:
     - watch
     - patch
   - apiGroups:
+    - kflare.dev
+    resources:
+    - accessapplications
+    verbs:
+    - create
+    - delete
+  - apiGroups:
     - networking.k8s.io
     resources:
     - ingresses/status
@@ -25696,6 +25703,7 @@ spec:
     resourceRules:
       - {apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [CREATE, UPDATE], scope: Namespaced}
       - {apiGroups: [apps], apiVersions: [v1], resources: [deployments], operations: [CREATE, UPDATE, DELETE], scope: Namespaced}
+      - {apiGroups: [kflare.dev], apiVersions: ["*"], resources: [accessapplications], operations: [CREATE, UPDATE, DELETE], scope: Namespaced}
   matchConditions:
     - name: operator
       expression: |-
@@ -25711,6 +25719,12 @@ spec:
         (object == null ? [] : [dyn(object)]) + (oldObject == null ? [] : [dyn(oldObject)])
     - name: isSecret
       expression: request.resource.resource == 'secrets'
+    - name: isDeployment
+      expression: request.resource.resource == 'deployments'
+    # For each version of an AccessApplication, whether kflare created it for the annotation kflare.dev/login.
+    - name: forLogin
+      expression: |-
+        variables.versions.map(version, version.metadata.?labels[?'kflare.dev/created-for'].orValue('') == 'login')
     # No field manager owns a container that a mutating webhook has injected.
     - name: managedContainers
       expression: |-
@@ -25788,16 +25802,23 @@ spec:
       reason: Forbidden
       message: kflare may write only Secrets of the type Opaque
     - expression: |-
-        variables.isSecret || variables.versions.all(version,
+        !variables.isDeployment || variables.versions.all(version,
           (version.metadata.name.endsWith('-cloudflared') && 'kflare.dev/tunnel' in version.metadata.?labels.orValue({})) ||
           (request.namespace == 'kflare-system' &&
             version.metadata.?labels[?'strrl.dev/cloudflare-tunnel-ingress-controller'].orValue('') == 'controlled-cloudflared-connector'))
       reason: Forbidden
       message: kflare may create, change and delete only the Deployments of its cloudflared
-    - expression: variables.isSecret || object == null || variables.added == ''
+    - expression: |-
+        !variables.isDeployment || object == null || variables.added == ''
       reason: Forbidden
       messageExpression: |-
         'kflare may not give cloudflared ' + variables.added + '; if that is intended, set it in the chart values under cloudflared'
+    # On the applications of users, kflare sets only finalizers, its ID labels and annotations.
+    - expression: |-
+        request.resource.resource != 'accessapplications' || !(false in variables.forLogin) ||
+        (request.operation == 'UPDATE' && !(true in variables.forLogin) && variables.versions[0].spec == variables.versions[1].spec)
+      reason: Forbidden
+      message: kflare may create, change and delete only AccessApplications with the label kflare.dev/created-for=login
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -56,6 +56,10 @@ rules:
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]
   verbs: [list, watch, patch]
+# Create and delete the AccessApplications of routes with the annotation kflare.dev/login
+- apiGroups: [kflare.dev]
+  resources: [accessapplications]
+  verbs: [create, delete]
 # Publish the tunnel's address in the status of an Ingress
 - apiGroups: [networking.k8s.io]
   resources: [ingresses/status]

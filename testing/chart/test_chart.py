@@ -717,6 +717,20 @@ class Scope(unittest.TestCase):
             self.assertEqual({each.verb for each in grants if each.resource == "leases"}, {"create", "get", "update"})
             self.assertEqual({each.verb for each in grants if each.resource in {"ingresses", "services", "endpointslices"}}, {"list", "watch"})
 
+    def test_only_a_release_that_changes_routes_creates_logins(self) -> None:
+        logins = {Grant("", verb, "accessapplications", "") for verb in ("create", "delete")}
+        cases = {
+            "prepareUninstall=false": logins,
+            "prepareUninstall=true": logins,
+            "watchNamespaces={a}": within("a", logins),
+            "observeOnly=true": set(),
+            "serveIngresses=false": set(),
+            "customResources=false": set(),
+        }
+        for setting, expected in cases.items():
+            grants = quick("--set", setting).grants()
+            self.assertEqual({each for each in grants if each._replace(namespace="") in logins}, expected, setting)
+
     def test_the_manual_says_what_is_left_without_ingresses(self) -> None:
         manual = (HERE.parents[1] / "docs/install.md").read_text()
         (row,) = re.findall(r"`serveIngresses=false` \| kflare has no access to (.*)\. It can still read (.*), for ", manual)

@@ -81,7 +81,10 @@ validations:
       '; remove the annotation, or ask an administrator to apply this change'
 {{- end -}}
 
-{{/* RBAC cannot limit what the operator's Secrets and Deployments contain, and either could give it another identity. */}}
+{{/*
+RBAC cannot limit what the operator's Secrets and Deployments contain, and either could give it another identity. Nor can it tell
+the AccessApplications that the operator creates for routes from those of users.
+*/}}
 {{- define "kflare.operatorPolicy" -}}
 {{- $label := "strrl.dev/cloudflare-tunnel-ingress-controller" -}}
 failurePolicy: Fail
@@ -92,6 +95,7 @@ matchConstraints:
   resourceRules:
     - {apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [CREATE, UPDATE], scope: Namespaced}
     - {apiGroups: [apps], apiVersions: [v1], resources: [deployments], operations: [CREATE, UPDATE, DELETE], scope: Namespaced}
+    - {apiGroups: [kflare.dev], apiVersions: ["*"], resources: [accessapplications], operations: [CREATE, UPDATE, DELETE], scope: Namespaced}
 matchConditions:
   - name: operator
     expression: |-
@@ -107,6 +111,12 @@ variables:
       (object == null ? [] : [dyn(object)]) + (oldObject == null ? [] : [dyn(oldObject)])
   - name: isSecret
     expression: request.resource.resource == 'secrets'
+  - name: isDeployment
+    expression: request.resource.resource == 'deployments'
+  # For each version of an AccessApplication, whether kflare created it for the annotation kflare.dev/login.
+  - name: forLogin
+    expression: |-
+      variables.versions.map(version, version.metadata.?labels[?'kflare.dev/created-for'].orValue('') == 'login')
   # No field manager owns a container that a mutating webhook has injected.
   - name: managedContainers
     expression: |-
@@ -184,16 +194,23 @@ validations:
     reason: Forbidden
     message: kflare may write only Secrets of the type Opaque
   - expression: |-
-      variables.isSecret || variables.versions.all(version,
+      !variables.isDeployment || variables.versions.all(version,
         (version.metadata.name.endsWith('-cloudflared') && 'kflare.dev/tunnel' in version.metadata.?labels.orValue({})) ||
         (request.namespace == '{{ .Release.Namespace }}' &&
           version.metadata.?labels[?'{{ $label }}'].orValue('') == 'controlled-cloudflared-connector'))
     reason: Forbidden
     message: kflare may create, change and delete only the Deployments of its cloudflared
-  - expression: variables.isSecret || object == null || variables.added == ''
+  - expression: |-
+      !variables.isDeployment || object == null || variables.added == ''
     reason: Forbidden
     messageExpression: |-
       'kflare may not give cloudflared ' + variables.added + '; if that is intended, set it in the chart values under cloudflared'
+  # On the applications of users, kflare sets only finalizers, its ID labels and annotations.
+  - expression: |-
+      request.resource.resource != 'accessapplications' || !(false in variables.forLogin) ||
+      (request.operation == 'UPDATE' && !(true in variables.forLogin) && variables.versions[0].spec == variables.versions[1].spec)
+    reason: Forbidden
+    message: kflare may create, change and delete only AccessApplications with the label kflare.dev/created-for=login
 {{- end -}}
 
 {{/* The parts of cloudflared's Pod template that the policy compares, as JSON. */}}

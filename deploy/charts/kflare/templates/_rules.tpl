@@ -12,7 +12,11 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- $own := index $generated (print $role "Namespace") -}}
 {{- if and $resolved.roleNamespaces $v.serveIngresses }}{{ $own = concat $own $generated.ingressNamespace | uniq }}{{ end -}}
 {{- $rules := dict "cluster" list "own" $own "watched" list "secrets" list -}}
-{{- range index $generated (print $role "Cluster") }}{{ include "kflare.placeRule" (list $ $rules .) }}{{ end -}}
+{{- range index $generated (print $role "Cluster") -}}
+  {{- /* Only a release that changes routes creates their logins. */ -}}
+  {{- $isForLogins := eq (join "," .resources) "accessapplications" -}}
+  {{- if or (not $isForLogins) (and $v.serveIngresses (not $v.observeOnly)) }}{{ include "kflare.placeRule" (list $ $rules .) }}{{ end -}}
+{{- end -}}
 {{- if $v.gatewayAPI.enabled -}}
   {{- range include "kflare.gatewayRules" . | fromYamlArray }}{{ include "kflare.placeRule" (list $ $rules .) }}{{ end -}}
 {{- end -}}
