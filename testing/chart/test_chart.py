@@ -728,7 +728,7 @@ class Scope(unittest.TestCase):
             "customResources=false": set(),
         }
         for setting, expected in cases.items():
-            grants = quick("--set", setting).grants()
+            grants = quick(*values("tunnel"), "--set", setting).grants()
             self.assertEqual({each for each in grants if each._replace(namespace="") in logins}, expected, setting)
 
     def test_the_manual_says_what_is_left_without_ingresses(self) -> None:
