@@ -33,14 +33,13 @@ metadata: {name: argocd-cli, namespace: argocd}
 spec: {accountRef: {name: main}, name: argocd-cli}
 ---
 apiVersion: kflare.dev/v1alpha1
-kind: AccessApplication
-metadata: {name: argocd, namespace: argocd}
+kind: AccessPolicy
+metadata: {name: argocd-cli, namespace: argocd}
 spec:
   accountRef: {name: main}
-  domain: argocd.example.com
-  policies:
-  - {name: Me, decision: allow, include: [{email: {email: you@example.com}}]}
-  - {name: CLI, decision: non_identity, include: [{serviceToken: {tokenRef: {name: argocd-cli}}}]}
+  name: Argo CD's command-line tool
+  decision: non_identity
+  include: [{serviceToken: {tokenRef: {name: argocd-cli}}}]
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: AccessApplication
@@ -57,7 +56,7 @@ metadata:
   name: argocd
   namespace: argocd
   annotations:
-    kflare.dev/access: argocd
+    kflare.dev/login: "you@example.com, argocd-cli"
     kflare.dev/backend-protocol: https
 spec:
   ingressClassName: cloudflare-tunnel

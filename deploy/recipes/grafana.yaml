@@ -33,26 +33,17 @@
 # In a Helm values file, put the value of GF_AUTH_JWT_EXPECT_CLAIMS in single quotes, or YAML reads it as a map.
 #
 # TEAM is your Zero Trust team name, and AUD is the application's audience tag. Without AUD, Grafana accepts the token of any
-# application. If you delete the AccessApplication and apply it again, update AUD, or Grafana refuses the new tokens.
+# application. If you delete the Ingress and later apply it again, update AUD, or Grafana refuses the new tokens.
 # This command prints both:
 #
-#   kubectl get accessapplication grafana -n NAMESPACE \
+#   kubectl get accessapplication grafana.example.com -n NAMESPACE \
 #     -o jsonpath='TEAM={.status.cloudflareMetadata.teamName}{"\n"}AUD={.status.cloudflareMetadata.aud}{"\n"}'
-apiVersion: kflare.dev/v1alpha1
-kind: AccessApplication
-metadata: {name: grafana}
-spec:
-  accountRef: {name: main}
-  domain: grafana.example.com
-  policies:
-  - {name: Me, decision: allow, include: [{email: {email: you@example.com}}]}
----
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: grafana
   annotations:
-    kflare.dev/access: grafana
+    kflare.dev/login: "you@example.com"
 spec:
   ingressClassName: cloudflare-tunnel
   rules:

@@ -12,7 +12,7 @@
 #
 #   kubectl create service externalname immich-server -n NAMESPACE --external-name 192.168.1.10
 #
-# Shared links need the login too, so add the people that you share with to the policy.
+# Shared links need the login too, so add the people that you share with to kflare.dev/login.
 #
 # The first visitor of a new Immich becomes its administrator, so it must never be public, even briefly.
 #
@@ -30,21 +30,20 @@ metadata: {name: immich-app}
 spec: {accountRef: {name: main}, name: immich-app}
 ---
 apiVersion: kflare.dev/v1alpha1
-kind: AccessApplication
-metadata: {name: immich}
+kind: AccessPolicy
+metadata: {name: immich-app}
 spec:
   accountRef: {name: main}
-  domain: photos.example.com
-  policies:
-  - {name: Me, decision: allow, include: [{email: {email: you@example.com}}]}
-  - {name: App, decision: non_identity, include: [{serviceToken: {tokenRef: {name: immich-app}}}]}
+  name: Immich's app
+  decision: non_identity
+  include: [{serviceToken: {tokenRef: {name: immich-app}}}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: immich
   annotations:
-    kflare.dev/access: immich
+    kflare.dev/login: "you@example.com, immich-app"
 spec:
   ingressClassName: cloudflare-tunnel
   rules:

@@ -36,15 +36,6 @@
 # After 125 seconds without a response, the caller gets Cloudflare's error 524. Let a slow workflow respond immediately.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessApplication
-metadata: {name: n8n}
-spec:
-  accountRef: {name: main}
-  domain: n8n.example.com
-  policies:
-  - {name: Me, decision: allow, include: [{email: {email: you@example.com}}]}
----
-apiVersion: kflare.dev/v1alpha1
-kind: AccessApplication
 metadata: {name: n8n-webhooks}
 spec:
   accountRef: {name: main}
@@ -61,7 +52,7 @@ kind: Ingress
 metadata:
   name: n8n
   annotations:
-    kflare.dev/access: n8n
+    kflare.dev/login: "you@example.com"
 spec:
   ingressClassName: cloudflare-tunnel
   rules:
