@@ -112,6 +112,7 @@ mod tests {
             audience: None,
             admission: None,
             intended: None,
+            gate: Arc::default(),
             has_policy: true,
             has_own_policy: false,
             is_open_on_purpose: false,

@@ -9,8 +9,9 @@ use kinds::{Key, Kind, Reason};
 
 use super::aliases::ALIASES_MAX;
 use super::checked::{ACTIVE, Findings, PAUSED};
+use super::gate::Gate;
 use super::health::{Standby, Standing};
-use super::policies::Admission;
+use super::policies::{Admission, Directory};
 use super::result::{Health, Link, State};
 use super::rule::{Rule, Unserved};
 use super::services::Backends;
@@ -81,6 +82,7 @@ pub struct Facts {
     pub(super) origin_hosts: BTreeSet<String>,
     pub(super) routes: BTreeMap<MemberId, Box<Route>>,
     pub(super) backends: Backends,
+    pub(super) directory: Arc<Directory>,
     pub(super) private: Vec<PrivateRoute>,
     pub(super) sites: BTreeMap<SiteId, Site>,
     /// The site of each Worker, project and bucket, and of each of their custom domains and routes.
@@ -273,6 +275,7 @@ pub(super) struct Application {
     pub(super) admission: Option<Admission>,
     /// Whom its manifests admit, whether they are in sync or not. `None` if they only observe it.
     pub(super) intended: Option<Admission>,
+    pub(super) gate: Arc<Gate>,
     pub(super) has_policy: bool,
     /// Whether it may have a policy that exists only within it.
     pub(super) has_own_policy: bool,

@@ -1,10 +1,13 @@
 //! The link of the application that decides who may enter. Any doubt gives "unknown", never "protected".
 
+use std::sync::Arc;
+
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND};
 use kinds::{Reason, names};
 
 use super::address::{self, Address};
 use super::facts::{Application, Facts};
+use super::people::{Deciding, People};
 use super::policies::Admission;
 use super::request::{DeclaredRules, Request};
 use super::result::{Access, Health, Link, State};
@@ -13,10 +16,14 @@ use super::way::{Instead, Way};
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Step};
 
+/// What an answer about a person depends on if the cluster does not show the application.
+pub(super) const UNSEEN: &str = "a login that kflare has not read";
+
 /// Who may enter on one path.
 pub(super) struct Login {
     pub(super) access: Access,
     pub(super) entry: Entry,
+    pub(super) people: People,
     pub(super) link: Option<Link>,
     /// Whether the application denies every request because it has no policy, or none that anybody can meet.
     pub(super) lacks_policy: bool,
@@ -34,6 +41,7 @@ impl Login {
     pub(super) const PUBLIC: Self = Self {
         access: Access::Public,
         entry: Entry::Public,
+        people: People::PUBLIC,
         link: None,
         lacks_policy: false,
         unmeetable: None,
@@ -43,7 +51,8 @@ impl Login {
     };
 
     pub(super) fn unknown(link: Link) -> Self {
-        Self { access: Access::Unknown, entry: Entry::Unknown, link: Some(link), ..Self::PUBLIC }
+        let people = People::unread(UNSEEN);
+        Self { access: Access::Unknown, entry: Entry::Unknown, people, link: Some(link), ..Self::PUBLIC }
     }
 }
 
@@ -92,14 +101,13 @@ enum Coverage<'f> {
 }
 
 impl<'f> Coverage<'f> {
-    fn of(facts: &Facts, context: &Context<'_, 'f>) -> Self {
+    fn of(facts: &Facts, all: &[&'f Application]) -> Self {
         if let Some(health) = facts.unknown(&[APPLICATION_KIND]) {
             return Self::Unread(health);
         }
-        let all = address::deciding(context.addresses, context.host, &context.request.start);
         match all.iter().copied().max_by_key(|application| application.health.state) {
             None => Self::NoApplication,
-            Some(worst) if !address::agree(&all) => Self::Overlap(worst),
+            Some(worst) if !address::agree(all) => Self::Overlap(worst),
             Some(application @ Application { admission: Some(admission), .. }) => {
                 Self::InSync(application, admission)
             }
@@ -109,12 +117,41 @@ impl<'f> Coverage<'f> {
 }
 
 pub(super) fn judge(facts: &Facts, context: &Context<'_, '_>) -> Login {
+    let all = address::deciding(context.addresses, context.host, &context.request.start);
+    let mut login = of_coverage(context, Coverage::of(facts, &all));
+    if !all.is_empty() {
+        login.people = people(facts, &all, &all, context.way.is_proxied);
+    }
+    login
+}
+
+/// Returns whom the applications that decide about a request admit. The `declared` ones give them their names.
+pub(super) fn people(
+    facts: &Facts,
+    deciding: &[&Application],
+    declared: &[&Application],
+    is_proxied: Option<bool>,
+) -> People {
+    let named = deciding.iter().map(|application| {
+        let is_same = |own: &&&Application| {
+            own.id == application.id || own.audience.is_some() && own.audience == application.audience
+        };
+        Deciding {
+            gate: Arc::clone(&application.gate),
+            declared: declared.iter().find(is_same).map(|own| Arc::clone(&own.gate)),
+            cluster: Arc::clone(&facts.directory),
+        }
+    });
+    People::behind(named, is_proxied)
+}
+
+fn of_coverage(context: &Context<'_, '_>, coverage: Coverage<'_>) -> Login {
     let closed = context.closed();
     let health_of = |application: &Application| {
         let others = [closed.clone(), refusal(context, application), context.way.without_proxy()];
         application.health.clone().or_worse(others.into_iter().flatten())
     };
-    match Coverage::of(facts, context) {
+    match coverage {
         Coverage::Unread(health) => Login::unknown(Step::Access.link("applications", health)),
         Coverage::NoApplication => {
             // The application may have been made in the dashboard.

@@ -32,6 +32,8 @@
 //! - No result depends on the text of a message. What is unknown is neither down nor protected.
 //! - The work for a host is proportional to its paths, and a limit that is reached gives a warning.
 
+mod access;
+mod access_rules;
 mod address;
 mod aliases;
 mod balancer;
@@ -44,6 +46,7 @@ mod dns;
 mod end;
 mod facts;
 mod follow;
+mod gate;
 mod health;
 mod host_check;
 mod kinds_read;
@@ -51,6 +54,7 @@ pub mod live;
 mod login;
 mod login_gap;
 mod matcher;
+mod people;
 mod policies;
 mod private;
 mod request;
@@ -80,9 +84,11 @@ pub use self::destination::{Destination, Destinations};
 pub use self::end::MatchedRule;
 pub use self::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, EVENT, Facts, NAMESPACE, Surroundings};
 pub use self::follow::follow;
+pub use self::gate::Answer;
 pub use self::health::{awaited, is_in_sync, own_health};
 pub use self::host_check::{HostChecks, shortest_pause};
 pub use self::kinds_read::is_read;
+pub use self::people::{Grant, Names, People, Verdict};
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;

@@ -4,18 +4,21 @@
 //! holds for `aliases`, `matcher` and `operator::cache::chain`.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
 
-use kinds::Resource;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::GROUP_KIND;
+use kinds::{Resource, duration, names};
 use serde_json::Value;
 
-use super::result::Access;
-use super::strangers::{LoginMethod, Lookup, Matched, Reference, Rules, Strangers};
+use super::access::Access;
+use super::access_rules::{LoginMethod, Reference, Rules};
+use super::strangers::{Lookup, Matched, Visitors};
 use crate::model::finding::Entry;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Decision {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Decision {
     Allow,
     Deny,
     Bypass,
@@ -26,9 +29,12 @@ enum Decision {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Policy {
     /// How a message calls it.
-    title: String,
-    decision: Decision,
+    pub(super) title: String,
+    pub(super) decision: Decision,
     pub(super) rules: Rules,
+    pub(super) needs_approval: bool,
+    /// `None` if that of the application applies.
+    pub(super) session: Option<Duration>,
 }
 
 impl Policy {
@@ -39,8 +45,22 @@ impl Policy {
             "non_identity" => Decision::ServiceAuth,
             _ => Decision::Allow,
         };
-        Self { title, decision, rules: Rules::read(spec, namespace) }
+        let needs_approval = spec["approvalRequired"] == true || spec["approval_required"] == true;
+        Self { title, decision, rules: Rules::read(spec, namespace), needs_approval, session: session(spec) }
     }
+}
+
+/// Reads the session duration of a policy or an application, from a spec or an object of Cloudflare.
+pub(super) fn session(holder: &Value) -> Option<Duration> {
+    let text = holder["sessionDuration"].as_str().or(holder["session_duration"].as_str())?;
+    Some(Duration::from_nanos(duration::nanoseconds(text).ok()?.try_into().ok()?))
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Group {
+    /// How a message calls it.
+    pub(super) title: String,
+    pub(super) rules: Rules,
 }
 
 /// An entry of an application's list of policies.
@@ -51,11 +71,14 @@ pub(super) enum Listed {
 }
 
 /// What an application says about who may enter.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Policies {
     pub(super) listed: Vec<Listed>,
     /// The providers that it offers. Empty means all.
     pub(super) providers: Vec<Reference>,
+    pub(super) session: Option<Duration>,
+    /// Whether they are written from the annotation of a route.
+    pub(super) are_from_route: bool,
 }
 
 impl Policies {
@@ -73,13 +96,54 @@ impl Policies {
             providers: providers
                 .map(|entry| Reference::read(entry, "identityProviderRef", namespace))
                 .collect(),
+            session: session(&application.spec),
+            are_from_route: names::is_login(&application.metadata),
         }
     }
 }
 
-/// Also finds the reusable policies.
-pub(super) trait Directory: Lookup {
-    fn policy(&self, reference: &Reference) -> Option<&Policy>;
+/// What the applications of a cluster or of an account can refer to. All of them share one, and it shares its policies and
+/// groups with the facts of their resources.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Directory {
+    pub(super) policies: BTreeMap<Reference, Known<Policy>>,
+    pub(super) groups: BTreeMap<Reference, Known<Group>>,
+    pub(super) providers: BTreeMap<Reference, LoginMethod>,
+}
+
+#[derive(Debug)]
+pub(super) struct Known<T> {
+    pub(super) value: Arc<T>,
+    /// Whether Cloudflare has the same.
+    pub(super) is_in_sync: bool,
+}
+
+impl<T> Known<T> {
+    pub(super) fn in_cloudflare(value: T) -> Self {
+        Self { value: Arc::new(value), is_in_sync: true }
+    }
+}
+
+impl<T> Clone for Known<T> {
+    fn clone(&self) -> Self {
+        Self { value: Arc::clone(&self.value), ..*self }
+    }
+}
+
+impl Directory {
+    pub(super) fn policy(&self, reference: &Reference) -> Option<&Policy> {
+        Some(&self.policies.get(reference)?.value)
+    }
+}
+
+impl Lookup for Directory {
+    fn group(&self, reference: &Reference) -> Option<&Rules> {
+        Some(&self.groups.get(reference)?.value.rules)
+    }
+
+    fn login_method(&self, provider: &Reference) -> Option<LoginMethod> {
+        self.providers.get(provider).copied()
+    }
 }
 
 /// Whom an application admits.
@@ -118,10 +182,10 @@ impl Admission {
 }
 
 /// The strangers who get as far as a policy, by their login method. It is unknown whether they do if their provider is.
-type LoggedIn<'p> = BTreeMap<LoginMethod, (Strangers<'p>, Matched)>;
+type LoggedIn<'p> = BTreeMap<LoginMethod, (Visitors<'p>, Matched)>;
 
 /// Returns the strangers who can log in with the providers that an application offers.
-fn logged_in<'p>(policies: &Policies, lookup: &'p dyn Lookup) -> LoggedIn<'p> {
+fn logged_in<'p>(policies: &Policies, lookup: &'p Directory) -> LoggedIn<'p> {
     let mut offered =
         Vec::from_iter(policies.providers.iter().map(|provider| match lookup.login_method(provider) {
             Some(method) => (method, Matched::All),
@@ -130,13 +194,13 @@ fn logged_in<'p>(policies: &Policies, lookup: &'p dyn Lookup) -> LoggedIn<'p> {
     if offered.is_empty() {
         // An administrator can add the PIN to the account at any time.
         offered.extend(
-            lookup.login_methods().into_iter().chain([LoginMethod::PIN]).map(|method| (method, Matched::All)),
+            lookup.providers.values().copied().chain([LoginMethod::PIN]).map(|method| (method, Matched::All)),
         );
     }
     // Of two entries for one method, the map keeps the later and so the more certain.
     offered.sort();
     let open = offered.into_iter().filter(|(method, _)| *method != LoginMethod::Closed);
-    open.map(|(method, reach)| (method, (Strangers::new(Some(method), lookup), reach))).collect()
+    open.map(|(method, reach)| (method, (Visitors::new(Some(method), lookup), reach))).collect()
 }
 
 /// Returns whom a policy with the decision `allow` admits.
@@ -164,7 +228,7 @@ fn allowed<'p>(policy: &'p Policy, logged_in: &mut LoggedIn<'p>) -> Admission {
 }
 
 /// Returns whom a policy admits that asks for no login, and matches these strangers.
-fn without_login<'p>(policy: &'p Policy, matched: Matched, inside: &mut Strangers<'p>) -> Admission {
+fn without_login<'p>(policy: &'p Policy, matched: Matched, inside: &mut Visitors<'p>) -> Admission {
     let (entry, access, effect) = match (policy.decision == Decision::Bypass, matched) {
         (_, Matched::Unknown) => return Admission::unknown(policy),
         (false, Matched::Nobody) if inside.matched_by(&policy.rules) >= Matched::Part => {
@@ -193,10 +257,10 @@ fn without_login<'p>(policy: &'p Policy, matched: Matched, inside: &mut Stranger
 }
 
 /// Returns whom the most open policy of an application admits. The Warning, the trace and the plan all ask this function.
-pub(super) fn admission(policies: &Policies, directory: &dyn Directory) -> Admission {
-    let (mut anonymous, mut logged_in) = (Strangers::new(None, directory), logged_in(policies, directory));
-    let mut inside = Strangers::inside(directory);
-    let (mut everybody, mut unmeetable) = (Strangers::and_users(directory), None);
+pub(super) fn admission(policies: &Policies, directory: &Directory) -> Admission {
+    let (mut anonymous, mut logged_in) = (Visitors::new(None, directory), logged_in(policies, directory));
+    let mut inside = Visitors::inside(directory);
+    let (mut everybody, mut unmeetable) = (Visitors::and_users(directory), None);
     let mut most_open = Admission::closed(Entry::Nobody);
     for listed in &policies.listed {
         let policy = match listed {

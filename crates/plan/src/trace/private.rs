@@ -7,6 +7,7 @@ use kinds::hooks::domain_name::is_below;
 
 use super::end::End;
 use super::facts::{Facts, PrivateRoute};
+use super::people::People;
 use super::result::{Access, Health, Link, Outcome, Trace};
 use super::services::Backend;
 use super::tunnel::{backend_link, connector_link, tunnel_link};
@@ -74,6 +75,7 @@ fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
         path,
         access,
         entry,
+        people: People::unread("an enrolled device"),
         outcome: Outcome::Leaves,
         links,
         asked_by,

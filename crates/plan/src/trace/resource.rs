@@ -2,6 +2,7 @@
 //! only when that resource changes.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{canonical, matches_pattern};
@@ -13,11 +14,11 @@ use kinds::names::routing::{
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
+use super::access_rules::{LoginMethod, Reference, Rules};
 use super::facts::{Zone, ZoneState, is_attachment};
 use super::health::{Problem, Standby, Standing};
-use super::policies::{Policies, Policy};
+use super::policies::{Group, Policies, Policy};
 use super::site::{Product, SiteResource};
-use super::strangers::{LoginMethod, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
 use crate::model::policy::{forbids_writes, is_paused};
@@ -49,8 +50,8 @@ pub(super) enum Details {
     Pool(Box<Pool>),
     Application(Box<Application>),
     /// Each of these three has the ID of its object, by which a policy can name it.
-    Policy(Option<String>, Box<Policy>),
-    Group(Option<String>, Box<Rules>),
+    Policy(Option<String>, Arc<Policy>),
+    Group(Option<String>, Arc<Group>),
     Provider(Option<String>, LoginMethod),
     /// A custom domain or a Worker route.
     Attachment(Box<Attachment>),
@@ -171,7 +172,7 @@ pub(super) struct Application {
     /// The name of its CloudflareAccount.
     pub(super) account: String,
     pub(super) audience: Option<String>,
-    pub(super) policies: Policies,
+    pub(super) policies: Arc<Policies>,
     pub(super) is_open_on_purpose: bool,
     pub(super) is_observed: bool,
 }
@@ -254,7 +255,7 @@ impl ResourceFacts {
     fn may_affect_login(&self) -> bool {
         match &self.details {
             Details::Policy(_, policy) => policy.rules.may_cause_warning(),
-            Details::Group(_, rules) => rules.may_cause_warning(),
+            Details::Group(_, group) => group.rules.may_cause_warning(),
             Details::Provider(_, method) => *method != LoginMethod::Closed,
             _ => false,
         }
@@ -307,9 +308,12 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         APPLICATION_KIND => Details::Application(Box::new(application(resource))),
         POLICY_KIND => {
             let title = format!("{POLICY_KIND} {}", resource.key());
-            Details::Policy(id(), Box::new(Policy::read(title, spec, namespace)))
+            Details::Policy(id(), Arc::new(Policy::read(title, spec, namespace)))
         }
-        GROUP_KIND => Details::Group(id(), Box::new(Rules::read(spec, namespace))),
+        GROUP_KIND => {
+            let title = format!("{GROUP_KIND} {}", resource.key());
+            Details::Group(id(), Arc::new(Group { title, rules: Rules::read(spec, namespace) }))
+        }
         PROVIDER_KIND => Details::Provider(id(), LoginMethod::read(spec)),
         name if name == zone_kind() => Details::Zone {
             name: canonical(as_text(&spec["name"])).into(),
@@ -414,7 +418,7 @@ fn application(resource: &Resource) -> Application {
         addresses: addresses.map(str::to_ascii_lowercase).collect(),
         account: as_text(&resource.spec["accountRef"]["name"]).to_owned(),
         audience: resource.status_str("/aud").map(str::to_owned),
-        policies: Policies::of(resource),
+        policies: Arc::new(Policies::of(resource)),
         is_open_on_purpose: resource.annotation(names::OPEN_LOGIN) == Some("true"),
         is_observed: forbids_writes(resource.annotation(names::MANAGEMENT_POLICY)),
     }

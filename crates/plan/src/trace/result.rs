@@ -5,7 +5,9 @@ use std::fmt::Display;
 use kinds::Reason;
 use serde::Serialize;
 
+pub use super::access::Access;
 use super::end::End;
+use super::people::People;
 use super::site::SiteId;
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Finding, Impact, Scope, Step};
@@ -161,48 +163,6 @@ impl Step {
     }
 }
 
-/// Whether a request must pass Access.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub enum Access {
-    /// None must.
-    Public,
-    /// Some paths, hostnames or visitors need no login, anybody can log in, or another address serves the same without one.
-    Partial,
-    /// Strangers are kept out.
-    Protected,
-    /// Only enrolled devices reach it.
-    Private,
-    /// A fact is missing.
-    Unknown,
-}
-
-impl Access {
-    /// Its value in JSON and in the metrics.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Public => "public",
-            Self::Partial => "partial",
-            Self::Protected => "protected",
-            Self::Private => "private",
-            Self::Unknown => "unknown",
-        }
-    }
-}
-
-impl Entry {
-    /// The label of a path with this entry, unless some visitors bypass its login.
-    pub(super) const fn access(self) -> Access {
-        match self {
-            Self::Public => Access::Public,
-            Self::Anybody => Access::Partial,
-            Self::Unknown => Access::Unknown,
-            Self::Login | Self::Nobody => Access::Protected,
-        }
-    }
-}
-
 /// What a visitor who may enter gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -226,6 +186,9 @@ pub struct Trace {
     pub access: Access,
     /// Who may enter.
     pub entry: Entry,
+    /// Which people may.
+    #[serde(skip)]
+    pub people: People,
     /// What they get.
     pub outcome: Outcome,
     /// Their way.
@@ -280,6 +243,7 @@ impl Trace {
             path,
             access,
             entry,
+            people: People::unread("a login that kflare cannot follow"),
             outcome,
             links,
             asked_by,

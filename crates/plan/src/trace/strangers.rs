@@ -1,4 +1,4 @@
-//! Decides whether the rules of a policy or a group match a stranger: somebody whom no rule names.
+//! Decides whether the rules of a policy or a group match a stranger, who is somebody whom no rule names, or one person.
 //!
 //! A rule names nobody if anybody can meet it: by signing up with a login method or a mail provider, by being in a country, or
 //! by installing an app.
@@ -6,158 +6,29 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
-use kinds::hooks::access_require::{Unmeetable, unmeetable};
-use kinds::json::{as_items, as_text};
-use serde_json::Value;
+use kinds::hooks::access_require::Unmeetable;
 
-/// The domains of the large providers that give a mail address to anybody.
-const MAIL_PROVIDERS: &str = "\
-    126.com 163.com aol.com duck.com fastmail.com foxmail.com free.fr gmail.com gmx.at gmx.ch gmx.com gmx.de gmx.net \
-    googlemail.com hey.com hotmail.co.uk hotmail.com hotmail.de hotmail.es hotmail.fr hotmail.it icloud.com libero.it live.co.uk \
-    live.com live.de live.fr mac.com mail.com mail.ru mailbox.org me.com msn.com naver.com orange.fr outlook.com outlook.de \
-    outlook.es outlook.fr pm.me posteo.de proton.me protonmail.ch protonmail.com qq.com seznam.cz t-online.de tuta.com tuta.io \
-    tutanota.com web.de wp.pl yahoo.co.jp yahoo.co.uk yahoo.com yahoo.de yahoo.fr yandex.com yandex.ru ymail.com zoho.com \
-    zohomail.com";
-
-/// The types of identity provider at which anybody can sign up, each with what that takes.
-const OPEN_METHODS: [(&str, &str); 7] = [
-    ("onetimepin", "a mail address"),
-    ("cloudflare", "a Cloudflare account"),
-    ("facebook", "a Facebook account"),
-    ("github", "a GitHub account"),
-    ("google", "a Google account"),
-    ("linkedin", "a LinkedIn account"),
-    ("yandex", "a Yandex account"),
-];
-
-/// Names a resource, or an object in Cloudflare that a resource may stand for.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Reference {
-    Resource(Key),
-    Id(String),
-}
-
-impl Reference {
-    pub(super) fn id(&self) -> Option<&str> {
-        match self {
-            Self::Id(id) => Some(id),
-            Self::Resource(_) => None,
-        }
-    }
-
-    /// Reads an object that has either an `id` or the reference `field`.
-    pub(super) fn read(holder: &Value, field: &str, namespace: &str) -> Self {
-        match holder[field]["name"].as_str() {
-            Some(name) => {
-                Self::Resource(Key::new(holder[field]["namespace"].as_str().unwrap_or(namespace), name))
-            }
-            None => Self::Id(as_text(&holder["id"]).to_owned()),
-        }
-    }
-}
-
-/// Who can log in with an identity provider.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum LoginMethod {
-    /// Anybody who has what the text says.
-    Open(&'static str),
-    /// Only the users of an organization.
-    Closed,
-}
-
-impl LoginMethod {
-    pub(super) const PIN: Self = Self::Open(OPEN_METHODS[0].1);
-
-    /// Reads a spec, or an object of Cloudflare.
-    pub(super) fn read(provider: &Value) -> Self {
-        let config = &provider["config"];
-        let is_restricted =
-            config["restrictToAccountMembers"] == true || config["restrict_to_account_members"] == true;
-        match OPEN_METHODS.iter().find(|(name, _)| provider["type"] == *name) {
-            Some(("cloudflare", _)) if is_restricted => Self::Closed,
-            Some((_, needed)) => Self::Open(needed),
-            None => Self::Closed,
-        }
-    }
-}
-
-/// A rule of a policy or a group.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Selector {
-    Everyone,
-    LoginMethod(Reference),
-    Group(Reference),
-    /// A country, or a network that has all addresses.
-    Place,
-    MailProvider(&'static str),
-    /// The way in which a user has logged in, such as with a second factor, or their risk score.
-    Assurance,
-    /// A posture check. kflare cannot read its type, and the free WARP app passes the most common one.
-    Device,
-    /// It names networks. A stranger is in none, but a request can come from one without any credential.
-    Address,
-    /// It names people or credentials, and so matches no stranger.
-    Named,
-}
-
-impl Selector {
-    fn read(rule: &Value, namespace: &str) -> Self {
-        let field = |in_spec: &str, in_cloudflare: &str| rule.get(in_spec).or(rule.get(in_cloudflare));
-        if rule.get("everyone").is_some() {
-            Self::Everyone
-        } else if let Some(method) = field("loginMethod", "login_method") {
-            Self::LoginMethod(Reference::read(method, "identityProviderRef", namespace))
-        } else if let Some(group) = rule.get("group") {
-            Self::Group(Reference::read(group, "groupRef", namespace))
-        } else if rule.get("geo").is_some() || as_text(&rule["ip"]["ip"]).ends_with("/0") {
-            Self::Place
-        } else if field("devicePosture", "device_posture").is_some() {
-            Self::Device
-        } else if rule.get("ip").or(field("ipList", "ip_list")).is_some() {
-            Self::Address
-        } else if field("authMethod", "auth_method").or(field("userRiskScore", "user_risk_score")).is_some() {
-            Self::Assurance
-        } else if let Some(mail) = field("emailDomain", "email_domain") {
-            let domain = as_text(&mail["domain"]).trim().trim_start_matches('@');
-            let provider = MAIL_PROVIDERS.split(' ').find(|known| known.eq_ignore_ascii_case(domain));
-            provider.map_or(Self::Named, Self::MailProvider)
-        } else {
-            Self::Named
-        }
-    }
-}
-
-/// The rules of a policy or a group.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Rules {
-    include: Vec<Selector>,
-    require: Vec<Selector>,
-    exclude: Vec<Selector>,
-    /// Set if they contradict each other.
-    unmeetable: Option<Unmeetable>,
-}
+use super::access_rules::{LoginMethod, Reference, Rules, Selector, Selectors};
 
 /// Finds what rules refer to. `None` means that it is not known.
 pub(super) trait Lookup {
     fn group(&self, reference: &Reference) -> Option<&Rules>;
     fn login_method(&self, provider: &Reference) -> Option<LoginMethod>;
-    /// Those of all known identity providers.
-    fn login_methods(&self) -> BTreeSet<LoginMethod>;
 }
 
-/// The strangers that rules match, from none to all.
+/// The visitors that rules match, from none to all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Matched {
     Nobody,
     /// The rules refer to a group or a provider that is not known.
     Unknown,
-    /// Those in a country, with an address at a mail provider, or with an app.
+    /// Those in a country, with an address at a mail provider, or with an app. Of one person, some of their visits.
     Part,
     All,
 }
 
 impl Matched {
-    /// Returns the strangers that are left if these are excluded.
+    /// Returns the visitors that are left if these are excluded.
     const fn others(self) -> Self {
         match self {
             Self::Nobody => Self::All,
@@ -165,6 +36,12 @@ impl Matched {
             Self::All => Self::Nobody,
         }
     }
+}
+
+/// A rule, with the group that has it unless the policy does.
+pub(super) struct Located<'r> {
+    pub(super) group: Option<&'r Reference>,
+    pub(super) rule: &'r Selector,
 }
 
 /// A step of the walk over nested groups.
@@ -175,18 +52,20 @@ enum GroupStep<'r> {
 
 /// How far the visitors are among those that rules name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Named {
+enum Named<'r> {
     Never,
     /// Some of them use a network that a rule names.
     ByAddress,
     /// They are all visitors, so some of them meet any one rule.
     Always,
+    /// They are the visits of the person with this address, from any place and with any device.
+    Person(&'r str),
 }
 
-/// The strangers who have logged in with one method, or who have not logged in.
-pub(super) struct Strangers<'r> {
+/// The visitors who have logged in with one method, or who have not logged in.
+pub(super) struct Visitors<'r> {
     method: Option<LoginMethod>,
-    named: Named,
+    named: Named<'r>,
     lookup: &'r dyn Lookup,
     /// Who of them is in each group that was judged so far.
     groups: BTreeMap<&'r Reference, Matched>,
@@ -194,61 +73,7 @@ pub(super) struct Strangers<'r> {
     unmeetable: BTreeMap<&'r Reference, Unmeetable>,
 }
 
-impl Rules {
-    /// Reads a spec, or an object of Cloudflare.
-    pub(super) fn read(spec: &Value, namespace: &str) -> Self {
-        let [include, require, exclude] = ["include", "require", "exclude"].map(|list| {
-            let mut selectors =
-                Vec::from_iter(as_items(&spec[list]).iter().map(|rule| Selector::read(rule, namespace)));
-            selectors.sort();
-            selectors.dedup();
-            selectors.shrink_to_fit();
-            selectors
-        });
-        Self { include, require, exclude, unmeetable: unmeetable(spec) }
-    }
-
-    pub(super) fn groups(&self) -> impl Iterator<Item = &Reference> {
-        self.selectors().filter_map(|selector| match selector {
-            Selector::Group(group) => Some(group),
-            _ => None,
-        })
-    }
-
-    pub(super) fn names_provider(&self) -> bool {
-        self.selectors().any(|selector| matches!(selector, Selector::LoginMethod(_)))
-    }
-
-    fn selectors(&self) -> impl Iterator<Item = &Selector> {
-        self.include.iter().chain(&self.require).chain(&self.exclude)
-    }
-
-    pub(super) const fn has_exceptions(&self) -> bool {
-        !self.exclude.is_empty()
-    }
-
-    /// Whether it may match a stranger, or can match nobody.
-    pub(super) fn may_cause_warning(&self) -> bool {
-        self.unmeetable.is_some()
-            || self.groups().next().is_some()
-            || self.include.iter().any(|selector| !matches!(selector, Selector::Address | Selector::Named))
-    }
-
-    /// Whether it includes or requires a posture check.
-    pub(super) fn checks_device(&self) -> bool {
-        self.include.contains(&Selector::Device) || self.require.contains(&Selector::Device)
-    }
-
-    /// Returns the first public mail provider that it includes.
-    pub(super) fn mail_provider(&self) -> Option<&'static str> {
-        self.include.iter().find_map(|selector| match selector {
-            Selector::MailProvider(domain) => Some(*domain),
-            _ => None,
-        })
-    }
-}
-
-impl<'r> Strangers<'r> {
+impl<'r> Visitors<'r> {
     pub(super) fn new(method: Option<LoginMethod>, lookup: &'r dyn Lookup) -> Self {
         Self { method, named: Named::Never, lookup, groups: BTreeMap::new(), unmeetable: BTreeMap::new() }
     }
@@ -263,6 +88,18 @@ impl<'r> Strangers<'r> {
         Self { named: Named::Always, ..Self::new(None, lookup) }
     }
 
+    /// The person with an address in lower case. Before they have logged in, no rule about their identity matches.
+    pub(super) fn person(address: &'r str, is_logged_in: bool, lookup: &'r dyn Lookup) -> Self {
+        Self {
+            named: Named::Person(address),
+            ..Self::new(is_logged_in.then_some(LoginMethod::Closed), lookup)
+        }
+    }
+
+    fn deciding<'s>(&self, list: &'s Selectors) -> impl Iterator<Item = &'s Selector> + use<'s> {
+        list.deciding(if let Named::Person(address) = self.named { address } else { "" })
+    }
+
     /// Returns the contradiction that keeps all of them from matching, and whether a group has it instead of the `rules`.
     pub(super) fn contradiction(&mut self, rules: &'r Rules) -> Option<(Unmeetable, bool)> {
         if self.matched_by(rules) != Matched::Nobody {
@@ -274,10 +111,12 @@ impl<'r> Strangers<'r> {
     /// Returns the contradiction in rules that match nobody, or in a group that they need.
     fn cause(&self, rules: &Rules) -> Option<Unmeetable> {
         let of_group = |selector: &Selector| match selector {
-            Selector::Group(group) => self.unmeetable.get(group).copied(),
+            Selector::Group(group) => self.unmeetable.get(&**group).copied(),
             _ => None,
         };
-        rules.unmeetable.or_else(|| rules.require.iter().chain(&rules.include).find_map(of_group))
+        rules
+            .unmeetable
+            .or_else(|| self.deciding(&rules.require).chain(self.deciding(&rules.include)).find_map(of_group))
     }
 
     /// Judges each group once, after the groups that it names. Any namespace can write groups, so the walk keeps its own stack.
@@ -307,10 +146,55 @@ impl<'r> Strangers<'r> {
 
     /// Returns a group that some of them are in, among those that the judged `rules` include.
     pub(super) fn group_in(&self, rules: &'r Rules) -> Option<&'r Key> {
-        rules.include.iter().find_map(|selector| match selector {
-            Selector::Group(Reference::Resource(key)) if self.meeting(selector) >= Matched::Part => Some(key),
+        self.deciding(&rules.include).find_map(|selector| match selector {
+            Selector::Group(group) if self.meeting(selector) >= Matched::Part => match &**group {
+                Reference::Resource(key) => Some(key),
+                Reference::Id(_) => None,
+            },
             _ => None,
         })
+    }
+
+    /// Returns the rules that let `at_least` some or all of them match the judged `rules`, each with the group that has it.
+    pub(super) fn ways_in(&self, rules: &'r Rules, at_least: Matched) -> Vec<Located<'r>> {
+        self.walk(rules, |rules| {
+            let is_met = |selector: &&Selector| self.meeting(selector) >= at_least;
+            let included = Vec::from_iter(self.deciding(&rules.include).filter(is_met));
+            let required = Vec::from_iter(self.deciding(&rules.require).filter(|rule| rule.names_people()));
+            // A common policy includes everyone or a login method, and requires the group.
+            if required.is_empty() || included.iter().any(|rule| rule.names_people()) {
+                included
+            } else {
+                required
+            }
+        })
+    }
+
+    /// Returns the rules that leave it open whether they match the judged `rules`.
+    pub(super) fn undecided(&self, rules: &'r Rules) -> Vec<Located<'r>> {
+        self.walk(rules, |rules| {
+            let is_included = self.deciding(&rules.include).any(|rule| self.meeting(rule) == Matched::All);
+            let lists = rules.lists().into_iter().skip(is_included.into());
+            let is_open = |rule: &&Selector| [Matched::Unknown, Matched::Part].contains(&self.meeting(rule));
+            lists.flat_map(|list| self.deciding(list)).filter(is_open).collect()
+        })
+    }
+
+    /// Collects the `chosen` rules, with those of each known group in its place.
+    fn walk(&self, rules: &'r Rules, chosen: impl Fn(&'r Rules) -> Vec<&'r Selector>) -> Vec<Located<'r>> {
+        let (mut found, mut visited, mut stack) = (Vec::new(), BTreeSet::new(), vec![(None, rules)]);
+        while let Some((group, rules)) = stack.pop() {
+            for rule in chosen(rules) {
+                if let Selector::Group(inner) = rule
+                    && let Some(rules) = self.lookup.group(inner)
+                {
+                    stack.extend(visited.insert(inner).then_some((Some(&**inner), rules)));
+                } else {
+                    found.push(Located { group, rule });
+                }
+            }
+        }
+        found
     }
 
     /// One rule of `include` is enough, but all of `require` and none of `exclude` must match.
@@ -318,16 +202,19 @@ impl<'r> Strangers<'r> {
         if rules.unmeetable.is_some() {
             return Matched::Nobody;
         }
-        let included = rules.include.iter().map(|selector| self.meeting(selector)).max();
-        let required = rules.require.iter().map(|selector| self.meeting(selector));
-        let not_excluded = rules.exclude.iter().map(|selector| self.meeting(selector).others());
+        let included = self.deciding(&rules.include).map(|selector| self.meeting(selector)).max();
+        let required = self.deciding(&rules.require).map(|selector| self.meeting(selector));
+        let not_excluded = self.deciding(&rules.exclude).map(|selector| self.meeting(selector).others());
         required.chain(not_excluded).fold(included.unwrap_or(Matched::Nobody), Matched::min)
     }
 
     fn meeting(&self, selector: &Selector) -> Matched {
         match (selector, self.method) {
             (Selector::Everyone, _) => Matched::All,
-            (Selector::Group(group), _) => self.groups.get(group).copied().unwrap_or(Matched::Unknown),
+            (Selector::Group(group), _) => self.groups.get(&**group).copied().unwrap_or(Matched::Unknown),
+            _ if let Named::Person(address) = self.named => {
+                meeting_person(selector, self.method.is_some().then_some(address))
+            }
             _ if self.named == Named::Always => Matched::Part,
             (Selector::Place | Selector::Device, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
             (Selector::Address, _) if self.named == Named::ByAddress => Matched::Part,
@@ -338,8 +225,24 @@ impl<'r> Strangers<'r> {
                 Some(_) => Matched::Nobody,
                 None => Matched::Unknown,
             },
-            (Selector::Address | Selector::Assurance | Selector::Named, _)
-            | (Selector::MailProvider(_) | Selector::LoginMethod(_), None) => Matched::Nobody,
+            _ => Matched::Nobody,
+        }
+    }
+}
+
+/// Judges a rule other than a group for a person, who has an `address` once they have logged in.
+fn meeting_person(selector: &Selector, address: Option<&str>) -> Matched {
+    use Selector::*;
+    let certain = |is_met: bool| if is_met { Matched::All } else { Matched::Nobody };
+    match (selector, address) {
+        (Everyone, _) => Matched::All,
+        (Group(_) | Other, _) => Matched::Unknown,
+        (Place | Device | Address | Certificate, _) => Matched::Part,
+        (Token, _) | (_, None) => Matched::Nobody,
+        (LoginMethod(_) | Assurance | Claim(_), Some(_)) => Matched::Part,
+        (Email(named), Some(address)) => certain(**named == *address),
+        (MailProvider(_) | Domain(_), Some(address)) => {
+            certain(address.rsplit_once('@').map(|(_, domain)| domain) == selector.domain())
         }
     }
 }
@@ -381,22 +284,18 @@ mod tests {
         fn login_method(&self, _: &Reference) -> Option<LoginMethod> {
             None
         }
-
-        fn login_methods(&self) -> BTreeSet<LoginMethod> {
-            BTreeSet::new()
-        }
     }
 
     #[test]
     fn groups_that_include_each_other_are_visited_once() {
         let groups = Groups::new(14, |own| (0..14).filter(|other| *other != own).collect());
-        assert_eq!(Strangers::new(None, &groups).matched_by(&groups.rules[0]), Matched::All);
+        assert_eq!(Visitors::new(None, &groups).matched_by(&groups.rules[0]), Matched::All);
     }
 
     #[test]
     fn a_long_chain_of_groups_is_followed_to_its_end() {
         let count = 20_000;
         let groups = Groups::new(count, |own| Vec::from_iter((own + 1 < count).then_some(own + 1)));
-        assert_eq!(Strangers::new(None, &groups).matched_by(&groups.rules[0]), Matched::All);
+        assert_eq!(Visitors::new(None, &groups).matched_by(&groups.rules[0]), Matched::All);
     }
 }

@@ -15,6 +15,7 @@ use super::live::login::InCloudflare;
 use super::live::tunnel::{Arrival, LiveRules, Served};
 use super::live::{self, AccessSettings, Live};
 use super::login::{self, Context, Login};
+use super::people::People;
 use super::request::{DeclaredRules, Request};
 use super::result::{Access, Health, Link, Outcome, Repair, State, Trace};
 use super::rule::{Doubt, Rule};
@@ -305,6 +306,8 @@ impl<'f> Tracer<'f> {
                 entry > Entry::Public && (found.is_opening() || self.way.has_deeper_names(self.host));
             let access = if is_partial { Access::Partial } else { entry.access() };
             (login.entry, login.access, is_seen) = (entry, access, true);
+            login.people =
+                if access == Access::Public { People::PUBLIC } else { People::unread(login::UNSEEN) };
             if found.is_opening() {
                 login.bypassed = Some((found.object.clone(), found.finding.reason, found.message.to_owned()));
             }
@@ -364,6 +367,7 @@ impl<'f> Tracer<'f> {
             path,
             access,
             entry,
+            people: std::mem::take(&mut login.people),
             outcome,
             links,
             asked_by,

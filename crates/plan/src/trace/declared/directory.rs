@@ -1,17 +1,16 @@
 //! Finds the facts of kflare's resources by their name, or by the ID of their object.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::Key;
-use kinds::names::routing::{GROUP_KIND, POLICY_KIND, PROVIDER_KIND};
 
 use crate::model::MemberId;
+use crate::trace::access_rules::Reference;
 use crate::trace::health::{Problem, Standing};
-use crate::trace::policies::{Directory, Policy};
+use crate::trace::policies::{Directory, Known};
 use crate::trace::resource::{Details, ResourceFacts};
 use crate::trace::result::Health;
-use crate::trace::strangers::{LoginMethod, Lookup, Reference, Rules};
 
 /// The number of references that are followed to the cause of a failure. Access groups can form a cycle.
 const CAUSES_MAX: usize = 8;
@@ -21,20 +20,29 @@ pub(super) struct Resources<'r> {
     /// Leaves out records, which nothing refers to, and of which there can be thousands.
     by_name: BTreeMap<&'r MemberId, &'r ResourceFacts>,
     by_id: BTreeMap<&'r str, &'r ResourceFacts>,
-    login_methods: BTreeSet<LoginMethod>,
+    pub(super) access: Arc<Directory>,
 }
 
 impl<'r> Resources<'r> {
     pub(super) fn new(all: &'r [Arc<ResourceFacts>]) -> Self {
         let (mut by_name, mut by_id) = (BTreeMap::new(), BTreeMap::new());
-        let mut login_methods = BTreeSet::new();
+        let mut access = Directory::default();
         for facts in all {
             let id = match &facts.details {
                 Details::Record(_) => continue,
-                Details::Policy(id, _) | Details::Group(id, _) => id.as_deref(),
-                Details::Provider(id, method) => {
-                    login_methods.insert(*method);
+                Details::Policy(id, policy) => {
+                    let known = Known { value: Arc::clone(policy), is_in_sync: facts.is_in_sync() };
+                    list(&mut access.policies, facts, id.as_deref(), known);
                     id.as_deref()
+                }
+                Details::Group(id, group) => {
+                    let known = Known { value: Arc::clone(group), is_in_sync: facts.is_in_sync() };
+                    list(&mut access.groups, facts, id.as_deref(), known);
+                    None
+                }
+                Details::Provider(id, method) => {
+                    list(&mut access.providers, facts, id.as_deref(), *method);
+                    None
                 }
                 Details::Pool(pool) => pool.id.as_deref(),
                 _ => None,
@@ -42,7 +50,7 @@ impl<'r> Resources<'r> {
             by_name.insert(&facts.id, &**facts);
             by_id.extend(id.map(|id| (id, &**facts)));
         }
-        Self { all, by_name, by_id, login_methods }
+        Self { all, by_name, by_id, access: Arc::new(access) }
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &'r ResourceFacts> + use<'r> {
@@ -77,31 +85,8 @@ impl<'r> Resources<'r> {
     }
 }
 
-impl Directory for Resources<'_> {
-    fn policy(&self, reference: &Reference) -> Option<&Policy> {
-        match &self.find(POLICY_KIND, reference)?.details {
-            Details::Policy(_, policy) => Some(policy),
-            _ => None,
-        }
-    }
-}
-
-impl Lookup for Resources<'_> {
-    fn group(&self, reference: &Reference) -> Option<&Rules> {
-        match &self.find(GROUP_KIND, reference)?.details {
-            Details::Group(_, rules) => Some(rules),
-            _ => None,
-        }
-    }
-
-    fn login_method(&self, provider: &Reference) -> Option<LoginMethod> {
-        match &self.find(PROVIDER_KIND, provider)?.details {
-            Details::Provider(_, method) => Some(*method),
-            _ => None,
-        }
-    }
-
-    fn login_methods(&self) -> BTreeSet<LoginMethod> {
-        self.login_methods.clone()
-    }
+/// Adds a resource under both references that can name it.
+fn list<T: Clone>(all: &mut BTreeMap<Reference, T>, facts: &ResourceFacts, id: Option<&str>, value: T) {
+    all.extend(id.map(|id| (Reference::Id(id.to_owned()), value.clone())));
+    all.insert(Reference::Resource(facts.id.key.clone()), value);
 }

@@ -63,6 +63,7 @@ impl Declared {
         let backends = Backends { services: self.services, cluster_domain };
         let mut facts = Facts { surroundings: self.surroundings, backends, ..Facts::default() };
         let has_owners = self.routes.as_ref().is_some_and(Routes::has_host_owners);
+        facts.directory = Arc::clone(&all.access);
         resources::add_tunnels(&mut facts, &all);
         if let Some(routes) = self.routes {
             routes::add(&mut facts, routes, &all);
@@ -122,7 +123,7 @@ pub fn login_warnings<'m>(
     }
     let warning = |id: &MemberId| {
         let Details::Application(application) = &all.get(id)?.details else { return None };
-        let admission = policies::admission(&application.policies, &all);
+        let admission = policies::admission(&application.policies, &all.access);
         // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
         let mut hosts = application.addresses.iter().map(|address| split(address).0);
         match hosts.find(|host| is_proxied.get(host) == Some(&false)) {

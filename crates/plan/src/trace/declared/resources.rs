@@ -15,15 +15,16 @@ use crate::model::resources::zone_kind;
 use crate::routing::index::TunnelSource;
 use crate::routing::model::PathKind;
 use crate::routing::source::{DeclaredPath, Port};
+use crate::trace::access_rules::Reference;
 use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push,
 };
+use crate::trace::gate::{Gate, Guard};
 use crate::trace::policies::{self, Listed};
 use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, SiteRef, Target};
 use crate::trace::result::{Health, Link, State};
 use crate::trace::rule::{Asks, Rule, Unserved};
 use crate::trace::services::Backend;
-use crate::trace::strangers::Reference;
 
 pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
     for resource in all.iter() {
@@ -377,7 +378,9 @@ fn application(
     if resource.is_in_sync() {
         health = health.or_worse(of_policies);
     }
-    let admission = policies::admission(&application.policies, all);
+    let admission = policies::admission(&application.policies, &all.access);
+    let guard = if resource.is_in_sync() { Guard::Policies } else { Guard::NotInSync };
+    let (policies, directory) = (Arc::clone(&application.policies), Arc::clone(&all.access));
     facts::Application {
         id: resource.id.clone(),
         // Without its application, a host is open, unless its route closes it.
@@ -385,6 +388,7 @@ fn application(
         audience: application.audience.clone(),
         admission: is_known.then(|| admission.clone()),
         intended: (is_known || !application.is_observed).then_some(admission),
+        gate: Arc::new(Gate { application: resource.id.key.clone(), guard, policies, directory }),
         has_policy: !application.policies.listed.is_empty(),
         has_own_policy: application.policies.listed.iter().any(|listed| match listed {
             Listed::Own(_) => true,

@@ -24,13 +24,14 @@ use crate::dns::neighbours::Dependent;
 use crate::model::finding::{Entry, Step};
 use crate::model::{MemberId, ReadFault};
 use crate::routing::reconcile::NO_CONFIGURATION;
+use crate::trace::access_rules::{LoginMethod, Reference, Rules};
 use crate::trace::checked::{ACTIVE, Unread};
 use crate::trace::facts::{self, ANY, Application, ZoneState, push};
-use crate::trace::policies::{Admission, Listed, Policies, Policy, admission};
+use crate::trace::gate::{Gate, Guard};
+use crate::trace::policies::{Admission, Group, Known, Listed, Policies, Policy, admission, session};
 use crate::trace::resource::{Balancer, Pool, PoolOrigin, WrittenRule};
 use crate::trace::result::{Access, Health};
 use crate::trace::site::Product;
-use crate::trace::strangers::{LoginMethod, Reference, Rules};
 
 /// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
 const PROTECTING: [&str; 5] = ["", "self_hosted", "ssh", "vnc", "rdp"];
@@ -63,10 +64,11 @@ impl Live {
             APPLICATION_KIND => self.logins.entry(parent.clone()).or_default().add_application(object),
             POLICY_KIND | GROUP_KIND | PROVIDER_KIND => {
                 let Some(logins) = self.logins.get_mut(parent) else { return };
+                let (directory, id) = (Arc::make_mut(&mut logins.directory), Reference::Id(id.to_owned()));
                 match read.subject.kind {
-                    POLICY_KIND => drop(logins.policies.insert(id.to_owned(), policy(object))),
-                    GROUP_KIND => drop(logins.groups.insert(id.to_owned(), Rules::read(object, ""))),
-                    _ => drop(logins.providers.insert(id.to_owned(), LoginMethod::read(object))),
+                    POLICY_KIND => drop(directory.policies.insert(id, Known::in_cloudflare(policy(object)))),
+                    GROUP_KIND => drop(directory.groups.insert(id, Known::in_cloudflare(group(object)))),
+                    _ => drop(directory.providers.insert(id, LoginMethod::read(object))),
                 }
             }
             _ => self.add_zone(&read.subject, object),
@@ -357,11 +359,16 @@ fn overridden(application: &Application, pattern: &str) -> Arc<Application> {
         is_open: false,
         unmeetable: None,
     });
-    Arc::new(Application { admission, has_policy: true, ..application.clone() })
+    let gate = Arc::new(Gate { guard: Guard::Overridden, ..Gate::clone(&application.gate) });
+    Arc::new(Application { admission, gate, has_policy: true, ..application.clone() })
 }
 
 fn policy(object: &Value) -> Policy {
     Policy::read(format!("its policy {:?}", as_text(&object["name"])), object, "")
+}
+
+fn group(object: &Value) -> Group {
+    Group { title: format!("the group {:?}", as_text(&object["name"])), rules: Rules::read(object, "") }
 }
 
 impl Logins {
@@ -374,8 +381,10 @@ impl Logins {
             let has_rules = entry.get("decision").is_some();
             policies.push(match entry.as_str().or(entry["id"].as_str()) {
                 Some(id) if entry["reusable"] == true || !has_rules => {
-                    self.policies.extend(has_rules.then(|| (id.to_owned(), policy(entry))));
-                    Listed::Reusable(Reference::Id(id.to_owned()))
+                    let id = Reference::Id(id.to_owned());
+                    let known = has_rules.then(|| (id.clone(), Known::in_cloudflare(policy(entry))));
+                    Arc::make_mut(&mut self.directory).policies.extend(known);
+                    Listed::Reusable(id)
                 }
                 _ => Listed::Own(policy(entry)),
             });
@@ -385,7 +394,12 @@ impl Logins {
             name: as_text(&object["name"]).to_owned(),
             addresses: if protects { addresses(object) } else { BTreeMap::new() },
             audience: object["aud"].as_str().map(str::to_owned),
-            policies: Policies { listed: policies, providers: providers.collect() },
+            policies: Arc::new(Policies {
+                listed: policies,
+                providers: providers.collect(),
+                session: session(object),
+                are_from_route: false,
+            }),
         };
         self.applications.insert(as_text(&object["id"]).to_owned(), application);
     }
@@ -396,7 +410,13 @@ impl Logins {
                 id: MemberId { kind: APPLICATION_KIND, key: Key::new("", &listed.name) },
                 health: Health::OK,
                 audience: listed.audience,
-                admission: Some(admission(&listed.policies, self)),
+                admission: Some(admission(&listed.policies, &self.directory)),
+                gate: Arc::new(Gate {
+                    application: Key::new("", &listed.name),
+                    guard: Guard::Policies,
+                    policies: Arc::clone(&listed.policies),
+                    directory: Arc::clone(&self.directory),
+                }),
                 intended: None,
                 has_policy: !listed.policies.listed.is_empty(),
                 has_own_policy: listed.policies.listed.iter().any(|policy| matches!(policy, Listed::Own(_))),

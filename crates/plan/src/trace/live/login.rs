@@ -8,6 +8,7 @@ use crate::model::finding::{Entry, Step};
 use crate::trace::address::{self, Address};
 use crate::trace::facts::{Application, Facts};
 use crate::trace::login::{self, Context, Login};
+use crate::trace::people::People;
 use crate::trace::result::{Access, Health, Link, Repair, State};
 
 /// What Cloudflare has for one request, besides its [`Context`].
@@ -43,18 +44,19 @@ pub(in crate::trace) fn judge<'f>(
 ) -> Login {
     let (path, settings) = (&context.request.start, cloudflare.settings);
     let mut own = address::deciding(context.addresses, context.host, path);
-    own.retain(|application| !facts.deleted.contains(&application.id));
     let all = address::deciding(&settings.addresses, context.host, path);
+    let people = login::people(facts, &all, &own, context.way.is_proxied);
+    own.retain(|application| !facts.deleted.contains(&application.id));
     if !address::agree(&all) {
         if cloudflare.is_exposed
             && let Some(link) = &mut declared.link
         {
             doubt_overlap(link, context, &own, &all);
         }
-        return Login { access: Access::Unknown, entry: Entry::Unknown, ..declared };
+        return Login { access: Access::Unknown, entry: Entry::Unknown, people, ..declared };
     }
     let actual = all.iter().copied().max_by_key(|application| is_among(&own, application));
-    let mut login = judge_application(context, &settings.addresses, actual);
+    let mut login = Login { people, ..judge_application(context, &settings.addresses, actual) };
     let has_closed =
         login.entry == Entry::Nobody && !login.lacks_policy && own.iter().any(|own| admits_someone(own));
     login.lacks_policy |= has_closed;
@@ -126,7 +128,8 @@ impl Failure<'_> {
                 let why = "Cloudflare answers with error 1050, because \"Require Cloudflare Access Protection\" is on and no \
                            application covers it; exempt the zone there, or give the host an application, with a bypass policy if it is public";
                 link.add_found(Reason::NoAccessPolicy, Health::down(Reason::NoAccessPolicy, why), repair);
-                (login.access, login.entry) = (Access::Protected, Entry::Nobody);
+                (login.access, login.entry, login.people) =
+                    (Access::Protected, Entry::Nobody, People::DENIED);
             }
             Self::AdmitsNobody(cause) => {
                 let why = format!("{cause}, so every request is denied{fix}");

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::state::{ListedApplication, Live, Logins, Record, TunnelStatus, digest};
 use crate::model::MemberId;
+use crate::trace::access_rules::{Reference, Rules};
 use crate::trace::aliases::ALIASES_MAX;
 use crate::trace::facts::{Domain, Facts};
-use crate::trace::policies::{Directory, Listed};
-use crate::trace::strangers::{Reference, Rules};
+use crate::trace::policies::Listed;
 
 /// Where the records of a host end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,9 +118,9 @@ impl Live {
 impl Logins {
     fn applications_using(&self, id: &str) -> Vec<&ListedApplication> {
         let mut parents = BTreeMap::<&str, Vec<&str>>::new();
-        for (parent, rules) in &self.groups {
-            for group in rules.groups().filter_map(Reference::id) {
-                parents.entry(group).or_default().push(parent);
+        for (parent, known) in &self.directory.groups {
+            for group in known.value.rules.groups().filter_map(Reference::id) {
+                parents.entry(group).or_default().extend(parent.id());
             }
         }
         let (mut used, mut stack) = (BTreeSet::new(), vec![id]);
@@ -135,7 +135,7 @@ impl Logins {
             Listed::Own(policy) => names_one(&policy.rules),
             Listed::Reusable(reference) => {
                 reference.id() == Some(id)
-                    || self.policy(reference).is_some_and(|policy| names_one(&policy.rules))
+                    || self.directory.policy(reference).is_some_and(|policy| names_one(&policy.rules))
             }
         };
         self.applications

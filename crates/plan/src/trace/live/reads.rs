@@ -20,7 +20,7 @@ use crate::routing::reconcile::ALL_TUNNELS_PAGE;
 use crate::shape::inventory::ObjectList;
 use crate::trace::checked::Unread;
 use crate::trace::facts::{ANY, Facts};
-use crate::trace::policies::{Directory, Listed};
+use crate::trace::policies::Listed;
 use crate::trace::resource::PoolOrigin;
 use crate::trace::site::{Product, SiteId};
 
@@ -439,14 +439,14 @@ impl Round<'_> {
                 || pattern.contains('*') && hosts.keys().any(|host| matches_pattern(pattern, host, '.'))
         };
         let (mut has_policies, mut has_providers) = (false, false);
-        let mut rules = Vec::from_iter(logins.groups.values());
+        let mut rules = Vec::from_iter(logins.directory.groups.values().map(|group| &group.value.rules));
         for application in logins.applications.values().filter(|one| one.addresses.keys().any(is_wanted)) {
             has_providers |= !application.policies.providers.is_empty();
             for listed in &application.policies.listed {
                 match listed {
                     Listed::Own(policy) => rules.push(&policy.rules),
                     Listed::Reusable(reference) => {
-                        let policy = logins.policy(reference);
+                        let policy = logins.directory.policy(reference);
                         // A dry run changes a policy only in its own list.
                         has_policies |= policy.is_none() || self.live.is_predicted;
                         rules.extend(policy.map(|policy| &policy.rules));

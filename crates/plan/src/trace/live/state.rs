@@ -12,10 +12,9 @@ use crate::trace::address::{Address, Override};
 use crate::trace::aliases::{ALIASES_MAX, Endless};
 use crate::trace::checked::Unread;
 use crate::trace::facts::{self, ANY, Application, Facts, ZoneState};
-use crate::trace::policies::{Directory, Policies, Policy};
+use crate::trace::policies::{Directory, Policies};
 use crate::trace::resource::{Balancer, Pool, WrittenRule};
 use crate::trace::site::{Product, SiteId};
-use crate::trace::strangers::{LoginMethod, Lookup, Reference, Rules};
 
 /// What Cloudflare has on the way of some hosts.
 #[derive(Debug, Default)]
@@ -165,9 +164,7 @@ pub(super) struct TunnelRules(pub(super) Vec<(usize, WrittenRule)>);
 pub(super) struct Logins {
     /// By ID. Once they are judged, only a dry run keeps them.
     pub(super) applications: BTreeMap<String, ListedApplication>,
-    pub(super) policies: BTreeMap<String, Policy>,
-    pub(super) groups: BTreeMap<String, Rules>,
-    pub(super) providers: BTreeMap<String, LoginMethod>,
+    pub(super) directory: Arc<Directory>,
     pub(super) organization: Option<Organization>,
     /// The addresses of the judged applications, by their host.
     pub(super) by_host: BTreeMap<String, Vec<JudgedAddress>>,
@@ -203,7 +200,7 @@ pub(super) struct ListedApplication {
     /// Each with the patterns of the paths that its overrides make public.
     pub(super) addresses: BTreeMap<String, Vec<String>>,
     pub(super) audience: Option<String>,
-    pub(super) policies: Policies,
+    pub(super) policies: Arc<Policies>,
 }
 
 /// What answers for a host.
@@ -293,26 +290,6 @@ impl TunnelRules {
         }
         all.sort_by_key(|(position, _)| *position);
         all.into_iter().map(|(_, rule)| rule).collect()
-    }
-}
-
-impl Directory for Logins {
-    fn policy(&self, reference: &Reference) -> Option<&Policy> {
-        self.policies.get(reference.id()?)
-    }
-}
-
-impl Lookup for Logins {
-    fn group(&self, reference: &Reference) -> Option<&Rules> {
-        self.groups.get(reference.id()?)
-    }
-
-    fn login_method(&self, provider: &Reference) -> Option<LoginMethod> {
-        self.providers.get(provider.id()?).copied()
-    }
-
-    fn login_methods(&self) -> BTreeSet<LoginMethod> {
-        self.providers.values().copied().collect()
     }
 }
 

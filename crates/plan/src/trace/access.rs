@@ -1,0 +1,47 @@
+//! Defines [`Access`], the label of a path or a host.
+
+use serde::Serialize;
+
+use crate::model::finding::Entry;
+
+/// Whether a request must pass Access.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Access {
+    /// None must.
+    Public,
+    /// Some paths, hostnames or visitors need no login, anybody can log in, or another address serves the same without one.
+    Partial,
+    /// Strangers are kept out.
+    Protected,
+    /// Only enrolled devices reach it.
+    Private,
+    /// A fact is missing.
+    Unknown,
+}
+
+impl Access {
+    /// Its value in JSON and in the metrics.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Public => "public",
+            Self::Partial => "partial",
+            Self::Protected => "protected",
+            Self::Private => "private",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
+impl Entry {
+    /// The label of a path with this entry, unless some visitors bypass its login.
+    pub(super) const fn access(self) -> Access {
+        match self {
+            Self::Public => Access::Public,
+            Self::Anybody => Access::Partial,
+            Self::Unknown => Access::Unknown,
+            Self::Login | Self::Nobody => Access::Protected,
+        }
+    }
+}
