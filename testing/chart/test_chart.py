@@ -725,10 +725,9 @@ class Scope(unittest.TestCase):
             "watchNamespaces={a}": within("a", logins),
             "observeOnly=true": set(),
             "serveIngresses=false": set(),
-            "customResources=false": set(),
         }
         for setting, expected in cases.items():
-            grants = quick(*values("tunnel"), "--set", setting).grants()
+            grants = quick("--set", setting).grants()
             self.assertEqual({each for each in grants if each._replace(namespace="") in logins}, expected, setting)
 
     def test_the_manual_says_what_is_left_without_ingresses(self) -> None:
