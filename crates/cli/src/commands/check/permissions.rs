@@ -106,6 +106,9 @@ impl Needs {
                         needs.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
                     }
                 }
+                if owner.annotation(names::LOGIN).is_some() {
+                    needs.add_login(&token, writes, id.0);
+                }
             }
         }
         Ok(needs)
@@ -119,6 +122,14 @@ impl Needs {
         let place = format!("the zone of {host}");
         self.host_zones.insert(place.clone());
         place
+    }
+
+    /// Adds what the application needs that kflare creates for a route.
+    fn add_login(&mut self, token: &str, writes: bool, user: &'static str) {
+        self.add_kind(token, APPLICATION_KIND, writes, ACCOUNT, user);
+        if let Some(team_name) = kinds::kind(APPLICATION_KIND).and_then(|kind| kind.parent_read) {
+            self.add(token, team_name.permission, false, ACCOUNT, user);
+        }
     }
 
     fn add_kind(&mut self, token: &str, kind: &str, writes: bool, zone: &str, user: &'static str) {

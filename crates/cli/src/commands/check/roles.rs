@@ -12,6 +12,7 @@ use kube::Api;
 use kube::api::PostParams;
 use plan::model::message::listed;
 use plan::publisher::sources;
+use plan::routing::source::RouteSource;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};
@@ -31,7 +32,7 @@ impl Check {
             return;
         };
         let subject = format!("ServiceAccount {}/{name}", self.operator().lease.namespace);
-        let needed = needed(self.operator(), installed, resources);
+        let needed = needed(self.operator(), installed, resources, &self.namespaces_with_logins());
         let reviews = futures::stream::iter(&needed).map(|right| self.is_allowed(name, right));
         let allowed: Vec<bool> = match reviews.buffered(CONCURRENT_REVIEWS).try_collect().await {
             Ok(allowed) => allowed,
@@ -62,6 +63,16 @@ impl Check {
             "Roles",
             format!("{subject} may not {}; {fix}", listed(&Vec::from_iter(denied))),
         );
+    }
+
+    /// Only there does the operator create applications, so the roles of an earlier release suffice elsewhere.
+    fn namespaces_with_logins(&self) -> BTreeSet<String> {
+        let objects = self.snapshot.objects.iter();
+        let with_login = objects.filter(|((kind, _), object)| match RouteSource::of(kind) {
+            Some(_) => object.annotation(names::LOGIN).is_some(),
+            None => names::is_login(&object.metadata),
+        });
+        with_login.map(|((_, key), _)| key.namespace.to_string()).collect()
     }
 
     async fn is_allowed(&self, account: &str, right: &Right) -> Result<bool, ClusterError> {
@@ -111,7 +122,12 @@ fn source_kinds(resources: &Resources) -> BTreeSet<(&'static str, String)> {
         .collect()
 }
 
-fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -> Vec<Right> {
+fn needed(
+    operator: &Installation,
+    installed: &[&Kind],
+    resources: &Resources,
+    logins: &BTreeSet<String>,
+) -> Vec<Right> {
     let Installation { config, lease, controllers, .. } = operator;
     let (cluster, own) = (&BTreeSet::from([String::new()]), &BTreeSet::from([lease.namespace.to_string()]));
     let [watched, secrets] =
@@ -149,6 +165,9 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
         add("", "namespaces", "", "list watch", cluster);
         let crd = optional::crd_name(kinds::KINDS[0]);
         add("apiextensions.k8s.io", "customresourcedefinitions", &crd, "get", cluster);
+        if controllers.contains(&Controller::Ingress) {
+            add(names::GROUP, "accessapplications", "", unless_observing("create delete"), logins);
+        }
     }
     for (group, plural) in source_kinds(resources) {
         add(group, &plural, "", "list watch", watched);

@@ -204,6 +204,18 @@ fn a_job_of_a_zone_is_checked_with_its_permission_on_that_zone_alone() {
 }
 
 #[test]
+fn a_login_by_annotation_needs_the_permissions_of_an_application() {
+    let recipe = include_str!("../../../../../../deploy/recipes/grafana.yaml");
+    let manifests = manifest::parse("grafana.yaml", recipe).unwrap();
+    let json = super::super::permissions::Needs::of(&manifests, &flags("")).unwrap().json().to_string();
+    for name in
+        ["Access: Apps and Policies: Edit", "Access: Organizations, Identity Providers, and Groups: Read"]
+    {
+        assert!(json.contains(name), "{name}: {json}");
+    }
+}
+
+#[test]
 fn the_recipes_need_one_token() {
     let recipes = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy/recipes");
     let manifests = manifest::read(&[recipes], &Default::default()).unwrap();
