@@ -82,7 +82,7 @@ pub struct ExportArguments {
     #[arg(long, env = "KFLARE_FROM_CLOUDFLARED", value_name = "FILE", conflicts_with_all = ["kinds", "zone", "output", "observe", "from_zone_file", "from_external_dns"])]
     pub from_cloudflared: Option<PathBuf>,
 
-    /// The flags --kubeconfig and --context, for the cluster that says which records take their content from a Secret.
+    /// The flags --kubeconfig and --context, for the cluster that says which objects to leave out.
     #[command(flatten)]
     pub cluster: ClusterArguments,
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context;
 use jiff::Timestamp;
-use kinds::names::DELETION_POLICY;
-use kinds::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
+use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, TUNNEL_DOMAIN};
+use kinds::names::{DELETION_POLICY, is_login};
 use kinds::{Key, Resource};
 use kube::Client;
 use operator::preview::{Extent, Preview, Scope, World, preview};
@@ -56,6 +56,8 @@ pub(crate) struct Leftovers {
     pub(crate) needs_no_tunnel: bool,
     /// The Tunnels that kflare created for Gateways, unless records are kept that point to them.
     pub(crate) own_tunnels: Vec<Resource>,
+    /// The AccessApplications that kflare created for routes, unless records are kept, whose hosts may be served again.
+    pub(crate) logins: Vec<Resource>,
 }
 
 /// Plans the deletion of every Ingress, HTTPRoute and Gateway that kflare serves. With `keeps_records`, the CNAME records
@@ -93,6 +95,7 @@ pub(crate) async fn leaving(
         .gateways()
         .filter_map(|it| tunnels.get(&it.key()).filter(|tunnel| is_deleted_with(tunnel, it)));
     let mut own_tunnels: Vec<Resource> = own.filter(|it| !keeps_records && !is_paused(it)).cloned().collect();
+    let logins = if keeps_records { Vec::new() } else { logins(&world) };
     world.traffic = Some(laid.traffic(Extent::Everywhere));
     let nothing_else = Scope::Around(Default::default());
     let found = preview(Some(cluster.client.clone()), cloudflare, world, &nothing_else, config).await;
@@ -114,7 +117,15 @@ pub(crate) async fn leaving(
             && held.iter().all(|it| it.kind == GATEWAY.kind),
         held,
         own_tunnels,
+        logins,
     })
+}
+
+/// The AccessApplications of the annotation `kflare.dev/login`, except paused ones.
+fn logins(world: &World) -> Vec<Resource> {
+    let applications = world.objects.iter().filter(|(kind, _)| kind.name == APPLICATION_KIND);
+    let applications = applications.map(|(_, application)| application);
+    applications.filter(|login| is_login(&login.metadata) && !is_paused(login)).cloned().collect()
 }
 
 /// The Gateways of routes that stay, such as paused ones. Those may get their hosts from a listener.
@@ -126,14 +137,21 @@ fn needed_gateways(laid: &Overlaid, routes: &Routes) -> BTreeSet<Key> {
     staying.flat_map(|(source, it)| (source.references)(it, GATEWAY)).collect()
 }
 
-/// Plans the writes that finish the deletion of these resources. Drops those that are gone from `members`.
+/// Plans the writes that finish the deletion of these resources. Drops those that are gone from `members`. The objects of
+/// the `retained` ones stay in Cloudflare.
 pub(crate) async fn finalizing(
     cluster: Cluster<'_>,
     cloudflare: Transport,
     config: &Config,
     members: &mut BTreeSet<MemberId>,
+    retained: &BTreeSet<MemberId>,
 ) -> Result<Preview, ClusterError> {
-    let world = resources(cluster, config).await?;
+    let mut world = resources(cluster, config).await?;
+    for (kind, resource) in &mut world.objects {
+        if retained.contains(&MemberId::new(kind, resource.key())) {
+            resource.metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
+        }
+    }
     let deleting = world.objects.iter().filter(|(_, it)| it.is_deleting());
     *members =
         deleting.map(|(kind, it)| MemberId::new(kind, it.key())).filter(|it| members.contains(it)).collect();

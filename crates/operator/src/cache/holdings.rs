@@ -67,7 +67,9 @@ impl Cache {
                 );
                 let balanced = self.balanced_host(kind, key).map(|host| registry.balanced(&host));
                 let secret = row.has_secret_content(kind).then(|| registry.secret(id));
-                let notes = upload(registry, kind, &resource, id).into_iter().chain(balanced).chain(secret);
+                let login = row.is_login.then(|| registry.created_for_login(id));
+                let notes =
+                    [upload(registry, kind, &resource, id), balanced, secret, login].into_iter().flatten();
                 recorded.extend(notes.map(|object| Entry { object, role: Role::Refers, ..entry }));
             }
         }

@@ -34,6 +34,8 @@ pub(super) struct Row {
     pub(super) role: Option<Role>,
     /// Whether it asks to take its object from another owner.
     pub(super) takes: bool,
+    /// Whether it is the AccessApplication of the annotation `kflare.dev/login`.
+    pub(super) is_login: bool,
     pub(super) created: Option<Timestamp>,
     pub(super) secrets: Box<[Key]>,
     pub(super) config_maps: Box<[Key]>,
@@ -149,6 +151,7 @@ impl Row {
             has_managed: plan::model::snapshot::has_managed(kind, resource),
             role: role(kind, resource),
             takes: resource.annotation(names::TAKE_FROM).is_some(),
+            is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(&resource.metadata),
             created: resource.metadata.creation_timestamp,
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
             config_maps: inputs(table::Source::ConfigMap).collect(),

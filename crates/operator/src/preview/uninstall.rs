@@ -13,7 +13,7 @@ use k8s_openapi::api::coordination::v1::Lease as LeaseObject;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kinds::names::ingress::OLD_LEASE;
 use kinds::names::{self, connector};
-use kinds::{Key, Resource};
+use kinds::{Key, Kind, Resource};
 use kube::api::{ApiResource, DeleteParams, ListParams, PostParams, Preconditions};
 use kube::{Api, Client};
 use plan::connector::Target;
@@ -146,10 +146,9 @@ impl Uninstaller {
         self.delete(&connector_resource(object.target), &object.key, &object.uid).await
     }
 
-    /// Like [`Self::remove`], for the Tunnel resource of a Gateway.
-    pub async fn remove_tunnel(&self, tunnel: &Resource) -> Result<(), UninstallError> {
-        let Some(kind) = kinds::kind(names::routing::PARAMETERS_KIND) else { return Ok(()) };
-        self.delete(&object::api_resource(kind), &tunnel.key(), &tunnel.metadata.uid).await
+    /// Like [`Self::remove`], for a resource that kflare created, such as the Tunnel of a Gateway.
+    pub async fn remove_resource(&self, kind: &Kind, resource: &Resource) -> Result<(), UninstallError> {
+        self.delete(&object::api_resource(kind), &resource.key(), &resource.metadata.uid).await
     }
 
     async fn delete(&self, of: &ApiResource, key: &Key, uid: &str) -> Result<(), UninstallError> {

@@ -140,8 +140,25 @@ impl Registry {
     /// Whether any cluster lists that entry.
     #[must_use]
     pub fn is_secret(&self, id: &str) -> bool {
-        let object = self.secret(id);
+        self.lists(self.secret(id))
+    }
+
+    /// Returns the [`Entry::object`] that says that kflare keeps the application with this ID for the routes of a host.
+    #[must_use]
+    pub fn created_for_login(&self, id: &str) -> u64 {
+        self.hash(&["created for login", id])
+    }
+
+    /// Whether any cluster has an entry for the object.
+    #[must_use]
+    pub fn lists(&self, object: u64) -> bool {
         self.clusters.iter().any(|cluster| cluster.holds(object))
+    }
+
+    /// Whether another cluster has an entry for the object.
+    #[must_use]
+    pub fn is_held_by_others(&self, object: u64) -> bool {
+        self.others().any(|cluster| cluster.holds(object))
     }
 
     /// Returns a resource's entry, without an object.

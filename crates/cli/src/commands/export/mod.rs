@@ -24,7 +24,7 @@ use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::export::arguments::ExportArguments;
 use crate::export::object::Inventory;
-use crate::export::{Converted, cloudflared, convert, external_dns, read, secret_records, zone_file};
+use crate::export::{Converted, cloudflared, convert, external_dns, in_cluster, read, zone_file};
 use crate::flags::cloudflare_url;
 use crate::flags::manifests::ManifestArguments;
 use crate::manifest::{self, source};
@@ -126,8 +126,8 @@ fn read_account(
         let reader = Reader::new(transport, secret, &config)
             .on_long_wait(move |error| line.set_message(|| format!("waiting, because {error}")));
         let mut inventory = read::account(&reader, account, arguments, progress).await?;
-        progress.set_message(|| "looking for records from Secrets".to_owned());
-        secret_records::mark(&mut inventory, &reader, account, arguments.cluster.connect()).await;
+        progress.set_message(|| "asking the cluster and the registry".to_owned());
+        in_cluster::mark(&mut inventory, &reader, account, arguments.cluster.connect()).await;
         Ok(inventory)
     });
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.

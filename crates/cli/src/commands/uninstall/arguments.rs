@@ -29,7 +29,7 @@ pub struct UninstallArguments {
     /// Keep the CNAME records of Ingresses and routes
     ///
     /// This has the same effect as the annotation kflare.dev/deletion-policy: retain on each of them. The Tunnels of
-    /// Gateways are kept too.
+    /// Gateways and the logins of kflare.dev/login are kept too.
     #[arg(long, env = "KFLARE_KEEP_RECORDS", value_parser = BoolishValueParser::new())]
     pub keep_records: bool,
 
@@ -82,10 +82,10 @@ pub struct UninstallArguments {
 
 const EXAMPLES: &str = "\
 Removes what kflare created for Ingresses and Gateways on the default tunnel and on every Tunnel that a class uses:
-first the tunnel rules and DNS records, then the finalizers, then cloudflared and its Secrets, then the Tunnels that it
-created for Gateways. It removes only objects that kflare provably manages. The default tunnel, other tunnels, the hosts
-of paused objects and unmanaged DNS records are kept. With --owner-id, so is whatever another cluster holds, and this
-cluster's records are removed from the ownership registry.
+first the tunnel rules and DNS records, then the finalizers, then cloudflared and its Secrets, then the logins of
+kflare.dev/login and the Tunnels that it created for Gateways. It removes only objects that kflare provably manages.
+The default tunnel, other tunnels, the hosts of paused objects and unmanaged DNS records are kept. With --owner-id, so
+is whatever another cluster holds, and this cluster's records are removed from the ownership registry.
 
 Stop the operator first: the command fails while an operator holds the Lease. If it is interrupted, run it again.
 It does not delete your custom resources. Delete those with kubectl while the operator is running.

@@ -1,54 +1,15 @@
-//! The last steps of an uninstall with Gateways: deletes their own Tunnels, and the Lease's note that any are served.
+//! The last step of an uninstall with Gateways: removes the Lease's note that any are served.
 
-use std::collections::BTreeSet;
-use std::time::Duration;
-
-use anyhow::bail;
+use kinds::Key;
 use kinds::names::gateway::SERVES_GATEWAYS;
-use kinds::names::routing::PARAMETERS_KIND;
-use kinds::{Key, Resource};
 use operator::preview::uninstall::Uninstaller;
 use operator::watch::gateways::may_serve_gateways;
-use plan::model::{MemberId, Projection};
+use plan::model::Projection;
 use plan::routing::reconcile::acts::annotate_lease;
 
 use super::Uninstall;
-use crate::preview::leftovers::{Cluster, finalizing};
-
-/// Cloudflare refuses to delete a tunnel until its cloudflared has stopped, and for about 30 seconds after that.
-const ATTEMPTS_MAX: usize = 12;
-const RETRY_DELAY: Duration = Duration::from_secs(10);
 
 impl Uninstall {
-    /// Deletes the resources, and then sends the writes with which the operator would finalize them.
-    pub(super) async fn delete_tunnels(
-        &self,
-        leaving: &Uninstaller,
-        tunnels: &[Resource],
-    ) -> anyhow::Result<()> {
-        for tunnel in tunnels {
-            leaving.remove_tunnel(tunnel).await?;
-        }
-        let cluster = Cluster { client: &self.client, server: &self.server };
-        let mut left: BTreeSet<_> =
-            tunnels.iter().map(|it| MemberId { kind: PARAMETERS_KIND, key: it.key() }).collect();
-        let mut why = "`kflare plan --all` shows what it waits for".to_owned();
-        for _ in 0..ATTEMPTS_MAX {
-            if left.is_empty() {
-                break;
-            }
-            let found = finalizing(cluster, self.cloudflare.clone(), &self.config, &mut left).await?;
-            match leaving.send(&found.acts, &found.tokens).await {
-                Ok(()) if left.is_empty() || !found.acts.is_empty() => continue,
-                Ok(()) => {}
-                Err(error) => why = error.to_string(),
-            }
-            tokio::time::sleep(RETRY_DELAY).await;
-        }
-        let Some(tunnel) = left.first() else { return Ok(()) };
-        bail!("{tunnel} is still being deleted: {why}. Run kflare uninstall again to finish")
-    }
-
     /// A later operator that may not list Gateways would otherwise keep every rule that could be theirs.
     pub(super) async fn forget_gateways(&self, leaving: &Uninstaller) -> anyhow::Result<()> {
         if let Some(routing) = &self.config.routing

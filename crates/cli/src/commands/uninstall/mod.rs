@@ -1,4 +1,4 @@
-//! The `kflare uninstall` command: removes the tunnel rules, DNS records, finalizers and cloudflared objects that
+//! The `kflare uninstall` command: removes the tunnel rules, DNS records, finalizers, logins and cloudflared objects that
 //! kflare created for Ingresses and Gateways. It does not need a running operator.
 //!
 //! It plans the deletion of every Ingress as `kflare plan` would, with the same ownership checks, and asks for
@@ -9,6 +9,7 @@ mod default_tunnel;
 mod finalizers;
 mod gateways;
 mod removals;
+pub(crate) mod resources;
 #[cfg(test)]
 mod tests;
 
@@ -19,6 +20,7 @@ use std::sync::Arc;
 use anyhow::{Context, bail};
 use jiff::Timestamp;
 use kinds::names::connector;
+use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
 use operator::preview::uninstall::{
     ConnectorObject, Uninstaller, connectors_of_tunnels, default_tunnel_connector,
 };
@@ -393,7 +395,15 @@ impl Uninstall {
     async fn rounds(&self, leaving: &Uninstaller) -> anyhow::Result<Vec<RouteKey>> {
         for _ in 0..ROUNDS_MAX {
             let Removals {
-                routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, held, ..
+                routes,
+                cloudflare_writes,
+                finalizers,
+                connectors,
+                notes,
+                own_tunnels,
+                logins,
+                held,
+                ..
             } = self.scan().await?.0;
             if !cloudflare_writes.is_empty() {
                 leaving.send(&cloudflare_writes, &routes.tokens).await?;
@@ -407,7 +417,8 @@ impl Uninstall {
                 leaving.remove(object).await?;
             }
             leaving.send(&notes, &routes.tokens).await?;
-            self.delete_tunnels(leaving, &own_tunnels).await?;
+            self.delete_resources(leaving, APPLICATION_KIND, &logins).await?;
+            self.delete_resources(leaving, PARAMETERS_KIND, &own_tunnels).await?;
             if held.is_empty() {
                 self.forget_gateways(leaving).await?;
             }

@@ -1,5 +1,5 @@
 //! Lists what `kflare uninstall` removes: tunnel rules and DNS records, Ingress finalizers, the cloudflared objects of
-//! tunnels that no Ingress needs any more, and kflare's ownership annotation on Tunnel resources.
+//! tunnels that no Ingress needs any more, the resources that kflare created, and kflare's ownership annotation on Tunnel resources.
 
 use std::collections::BTreeSet;
 
@@ -29,6 +29,8 @@ pub(super) struct Removals {
     pub(super) notes: Vec<Act>,
     /// The Tunnels that kflare created for Gateways.
     pub(super) own_tunnels: Vec<Resource>,
+    /// The AccessApplications that kflare created for routes.
+    pub(super) logins: Vec<Resource>,
     /// The Gateways and routes that have kflare's finalizer.
     pub(super) held: BTreeSet<RouteKey>,
     /// The default tunnel's cloudflared objects, if the flags do not name that tunnel. They are kept, because they may
@@ -38,7 +40,7 @@ pub(super) struct Removals {
 
 impl Removals {
     pub(super) fn of(
-        Leftovers { acts, routes, tunnels, held, mut own_tunnels, .. }: Leftovers,
+        Leftovers { acts, routes, tunnels, held, mut own_tunnels, mut logins, .. }: Leftovers,
         mut connectors: Vec<ConnectorObject>,
         spared: Vec<ConnectorObject>,
     ) -> Self {
@@ -61,13 +63,14 @@ impl Removals {
         };
         connectors.retain(|object| !is_kept(object.tunnel.as_ref()));
         own_tunnels.retain(|tunnel| !is_kept(Some(&tunnel.key())));
+        logins.retain(|login| !may_stay_served(&routes, login));
         let held = held.into_iter().filter(|key| key.kind != INGRESS.kind).collect();
         let noted = tunnels.iter().filter(|(_, tunnel)| tunnel.annotation(TUNNEL_TAKEN).is_some());
         let notes = noted.filter(|(key, _)| !is_kept(Some(key))).map(|(key, tunnel)| {
             annotate_tunnel(&Projection::Tunnel.member(key.clone()), tunnel, (TUNNEL_TAKEN, None))
         });
         let notes = notes.collect();
-        Self { routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, held, spared }
+        Self { routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, logins, held, spared }
     }
 
     pub(super) const fn is_empty(&self) -> bool {
@@ -76,6 +79,7 @@ impl Removals {
             && self.connectors.is_empty()
             && self.notes.is_empty()
             && self.own_tunnels.is_empty()
+            && self.logins.is_empty()
     }
 
     /// Describes the removals for the confirmation prompt.
@@ -104,6 +108,12 @@ impl Removals {
                 terminal::harmless(&name)
             ));
         }
+        for login in &self.logins {
+            text.push_str(&format!(
+                "AccessApplication {} will be deleted, because kflare created it for its routes.\n",
+                terminal::harmless(&login.key().to_string())
+            ));
+        }
         let noted = self.notes.iter().flat_map(|act| &act.parts).map(|part| &part.member);
         for MemberId { key, .. } in noted.filter(|it| self.own_tunnels.iter().all(|own| own.key() != it.key))
         {
@@ -123,8 +133,19 @@ fn removes_finalizer(act: &Act) -> bool {
 
 /// Whether the tunnel keeps rules for an Ingress that is left in place. If so, its cloudflared is kept too.
 fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
-    let is_kept = |rule: &Rule| matches!(&rule.source, Source::Kept(key) | Source::Last(Some(key)) if key.name != OF_OTHER_CLUSTERS);
-    tunnel.rules.iter().any(is_kept)
+    tunnel.rules.iter().any(is_kept_rule)
+}
+
+fn is_kept_rule(rule: &Rule) -> bool {
+    matches!(&rule.source, Source::Kept(key) | Source::Last(Some(key)) if key.name != OF_OTHER_CLUSTERS)
+}
+
+/// Whether a route that is left in place may serve the host of a login, which is the application's name.
+fn may_stay_served(routes: &Routes, login: &Resource) -> bool {
+    let mut rules = routes.tunnels.iter().flat_map(|tunnel| &tunnel.rules);
+    // The rules of a route on an unknown tunnel were not read.
+    routes.foreign.iter().any(|route| *route.namespace == *login.metadata.namespace)
+        || rules.any(|rule| is_kept_rule(rule) && rule.host.as_deref() == Some(&login.metadata.name))
 }
 
 /// The routes that the uninstall leaves in place, given the Gateways and routes that it could not release.

@@ -3,6 +3,7 @@
 mod access;
 mod account;
 mod again;
+mod annotation;
 mod bind;
 mod coverage;
 mod external_dns;
@@ -72,7 +73,7 @@ pub(crate) async fn export_beside(world: &World, flags: &str, has_cluster: bool)
     let mut inventory = read::account(&reader, ACCOUNT_ID, &arguments, &ProgressHandle::default()).await?;
     let cluster =
         has_cluster.then_some((client, String::new())).ok_or(crate::cluster::ClusterError::NoCluster);
-    secret_records::mark(&mut inventory, &reader, ACCOUNT_ID, std::future::ready(cluster)).await;
+    in_cluster::mark(&mut inventory, &reader, ACCOUNT_ID, std::future::ready(cluster)).await;
     assert_eq!(world.cloudflare.log().writes(), writes);
     Ok(Output::of(inventory, &arguments))
 }
