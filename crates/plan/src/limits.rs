@@ -384,3 +384,15 @@ pub const CONNECTIONS_LINGER_MAX: Duration = Duration::from_secs(300);
 
 /// The pause between two reads of such connections. Most end with the Pods' grace period of 30 seconds.
 pub const CONNECTIONS_RECHECK: Duration = Duration::from_secs(10);
+
+/// The addresses and mail domains in one login annotation, which is what an AccessApplication's own policy can include.
+pub const LOGIN_ADDRESSES_MAX: usize = 1_000;
+
+/// The policies in one login annotation. An AccessApplication has room for one more, which has the addresses.
+pub const LOGIN_POLICIES_MAX: usize = 99;
+
+/// The mistakes that are reported for one login annotation.
+pub const LOGIN_MISTAKES_MAX: usize = 5;
+
+/// How long the watch may take to show that a login's application was created or deleted, before the write is repeated.
+pub const LOGIN_WRITE_SHOWS_WITHIN: Duration = Duration::from_secs(10);

@@ -106,6 +106,7 @@ pub const ANNOTATIONS: &[&str] = &[
     DELETING,
     SPEC_STAMP,
     issued::PREVIOUS_SECRET,
+    LOGIN_ROUTES,
     TUNNEL_TAKEN,
     KEPT_HOSTS,
 ];
@@ -140,6 +141,9 @@ pub const ACCESS: &str = "kflare.dev/access";
 pub const LOGIN: &str = "kflare.dev/login";
 /// Label on an AccessApplication that kflare creates, changes and deletes for [`LOGIN`]. The value is [`CREATED_FOR_LOGIN`].
 pub const CREATED_FOR: &str = "kflare.dev/created-for";
+/// Annotation on such an application with the routes that it protects, as `Kind/name`, separated by commas. A route that only
+/// loses [`LOGIN`] stays listed, and so keeps cloudflared's check.
+pub const LOGIN_ROUTES: &str = "kflare.dev/login-routes";
 /// The value of [`CREATED_FOR`].
 pub const CREATED_FOR_LOGIN: &str = "login";
 /// Ingress annotation. If `true`, it is served although it asks another controller to restrict access.

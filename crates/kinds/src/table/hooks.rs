@@ -70,6 +70,8 @@ pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
 pub struct Opened {
     /// The message that names it, if there is anything.
     pub problem: Option<String>,
+    /// Whether the message names only DNS records.
+    pub is_only_records: bool,
     /// The hosts that could not be checked, because the token sees no zone for them.
     pub unseen_hosts: Vec<String>,
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use cf_api::budget::Class;
+use plan::model::Projection;
 use plan::{MemberId, UnitKey};
 use tokio::time::Instant;
 
@@ -124,7 +125,7 @@ pub(super) fn is_batched(unit: &UnitKey) -> bool {
         UnitKey::Object(member) => member.kind == kinds::names::routing::PUBLISHER_KIND,
         UnitKey::Children { .. } | UnitKey::Phase { .. } => true,
         UnitKey::Projection { of, .. } => {
-            of.beside().is_some() || *of == plan::model::unit::Projection::Registry
+            of.beside().is_some() || matches!(of, Projection::Registry | Projection::Logins)
         }
     }
 }

@@ -222,6 +222,11 @@ impl Sender {
                         .await
                         .map(Resource::from);
                 }
+                if patch.verb == Verb::Delete {
+                    self.written(api.delete(&patch.key.name, &delete_params(&patch.body))).await?;
+                    // The watch shows whether a finalizer still holds the resource.
+                    return Err(WriteError::Gone);
+                }
                 self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
             }
             Target::Secret => self.changed_metadata::<v1::Secret>(patch, &whole).await,

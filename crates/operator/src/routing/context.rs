@@ -86,7 +86,10 @@ impl<'c> ReconcileContext<'c> {
         let context = self.context;
         if let Request::Kubernetes(patch) = &act.request {
             let base = match patch.target {
-                Target::Kind(kind) => context.shared.lock().cache.get(kind, &patch.key).found().cloned(),
+                // A new spec must queue its application, as a user's edit does.
+                Target::Kind(kind) if of != Projection::Logins => {
+                    context.shared.lock().cache.get(kind, &patch.key).found().cloned()
+                }
                 _ => None,
             };
             let expected = base.and_then(|base| reconcile::expected(&base, act));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::routing::{
-    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, SETTINGS_KIND,
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND, SETTINGS_KIND,
 };
 use plan::dns::host::covers;
 use plan::routing::index::Index;
@@ -113,6 +113,9 @@ impl State {
             self.routing_step(false, &mut Effects::default(), |cx| {
                 cx.index.application_changed(&application, cx.resources, cx.wakes)
             });
+        }
+        if [POLICY_KIND, account_kind()].contains(&change.member.kind) {
+            self.update_routing_index(|index, wakes| index.wake_logins(wakes));
         }
         if [BALANCER_KIND, POOL_KIND].contains(&change.member.kind) {
             self.routing_step(false, &mut Effects::default(), |cx| {

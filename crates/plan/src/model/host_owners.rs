@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-use kinds::Resource;
+use kinds::{Key, Resource};
 
 use crate::dns::namespaces::HostHolders;
 use crate::model::snapshot::Lookup;
@@ -16,6 +16,9 @@ pub trait RouteHosts: Debug + Send + Sync {
 
     /// Returns the rules that routes ask of the tunnel with this ID, or `None` if it is not one of theirs.
     fn rules_of_tunnel(&self, id: &str) -> Option<Vec<serde_json::Value>>;
+
+    /// Whether a route would be open without the application of a login, and has not said that it is public.
+    fn relies_on(&self, application: &Key) -> bool;
 }
 
 /// What decides which hostnames a member may use.

@@ -28,6 +28,7 @@ pub(crate) mod inputs;
 pub(crate) mod kept_members;
 pub mod kept_objects;
 pub(crate) mod lag;
+pub(crate) mod mail_providers;
 pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;

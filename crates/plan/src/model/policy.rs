@@ -159,7 +159,10 @@ pub fn is_retained(kind: &Kind, resource: &Resource, default: Deletion) -> bool 
     match resource.annotation(names::DELETION_POLICY) {
         _ if kind.traits().has_settings => true,
         Some(policy) => policy == "retain",
-        None => is_adopted(kind, resource) || default == Deletion::Retain,
+        // A login that stayed would keep its host from becoming public, and from getting a new one.
+        None => {
+            is_adopted(kind, resource) || default == Deletion::Retain && !names::is_login(&resource.metadata)
+        }
     }
 }
 

@@ -36,6 +36,8 @@ pub struct Progress {
     pub(crate) rivals: BTreeMap<String, String>,
     /// For a DNSRecord that would give up its name's address: why another record needs that.
     pub(crate) dependent: Option<Box<str>>,
+    /// For the application of a login annotation: the address of another that covers its host.
+    pub(crate) covered_by: Option<Box<str>>,
     /// The progress towards a new object.
     pub create: CreateProgress,
     pub(crate) update: UpdateProgress,

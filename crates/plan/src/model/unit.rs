@@ -54,13 +54,15 @@ pub enum Projection {
     Connector,
     /// The annotation that records whether any Gateway is served. Keyed by the name of kflare's Lease.
     GatewayMarker,
+    /// The AccessApplications that routes ask for with their annotation. It has an empty key.
+    Logins,
     /// This cluster's records in the ownership registries of all accounts. It has an empty key.
     Registry,
 }
 
 impl Projection {
     /// The projections that all sources share.
-    pub const SHARED: [Self; 7] = [
+    pub const SHARED: [Self; 8] = [
         Self::TunnelRules,
         Self::HostRecords,
         Self::Tunnel,
@@ -68,6 +70,7 @@ impl Projection {
         Self::PeerTunnels,
         Self::Connector,
         Self::GatewayMarker,
+        Self::Logins,
     ];
 
     /// The name used in member IDs, metrics and logs.
@@ -82,6 +85,7 @@ impl Projection {
             Self::PeerTunnels => "PeerTunnels",
             Self::Connector => "Connector",
             Self::GatewayMarker => "GatewayMarker",
+            Self::Logins => "Logins",
             Self::Registry => "Registry",
         }
     }
@@ -98,6 +102,7 @@ impl Projection {
             | Self::PeerTunnels
             | Self::Connector
             | Self::GatewayMarker
+            | Self::Logins
             | Self::Registry => None,
         }
     }

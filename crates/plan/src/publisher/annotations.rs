@@ -147,11 +147,11 @@ pub(super) fn misspelling(kind: &str, object: &Resource) -> Option<String> {
         } else if let Some(name) = after_misspelled_prefix(key) {
             let name = relevant().find(|known| *known == name && get(object, known).is_none())?;
             format!("{}{name}", PREFIXES[0])
-        } else if kind != GATEWAY.kind
-            && key.starts_with(names::GROUP)
-            && strsim::osa_distance(key, names::ACCESS) == 1
-        {
-            names::ACCESS.to_owned()
+        } else if kind != GATEWAY.kind && key.starts_with(names::GROUP) {
+            [names::ACCESS, names::LOGIN]
+                .into_iter()
+                .find(|known| strsim::osa_distance(key, known) == 1)?
+                .to_owned()
         } else {
             return None;
         };

@@ -258,10 +258,10 @@ impl Translator<'_> {
             );
             source.warn_object(Reason::AnnotationNotEnforced, &message);
         }
-        if object.annotation(names::ACCESS).is_some() {
+        let has = |key: &&str| object.metadata.raw_annotation(key).is_some();
+        if let Some(key) = [names::ACCESS, names::LOGIN].into_iter().find(has) {
             let message = format!(
-                "it is not published, because only a tunnel enforces annotation {}; remove that, or use a class of kflare",
-                names::ACCESS
+                "it is not published, because only a tunnel enforces annotation {key}; remove that, or use a class of kflare"
             );
             source.warn_object(Reason::AnnotationNotEnforced, &message);
             source.freeze();

@@ -41,6 +41,41 @@ pub fn is_protected_by(application: &Value, host: &str) -> bool {
     application["type"] != "bookmark" && uris(application).iter().any(|uri| overlaps(split(uri).0, host))
 }
 
+/// The addresses at which a new application for a whole host would override one that has another domain.
+#[derive(Debug, Default)]
+pub struct ForeignAddresses {
+    hosts: BTreeSet<String>,
+    wildcards: Vec<String>,
+}
+
+impl ForeignAddresses {
+    /// Collects them from the applications in Cloudflare.
+    #[must_use]
+    pub fn of(applications: impl Iterator<Item = Value>) -> Self {
+        let mut all = Self::default();
+        for application in applications.filter(|application| application["type"] != "bookmark") {
+            for uri in uris(&application) {
+                let (host, path) = split(&uri);
+                let is_whole = path.trim_end_matches(['/', '*']).is_empty();
+                if host.contains('*') {
+                    // Cloudflare does not document whether a wildcard's path wins over an exact host.
+                    all.wildcards.extend((is_whole || !is_wide_open(&application)).then_some(uri));
+                } else if is_whole && (!path.is_empty() || application["domain"] != host) {
+                    all.hosts.insert(host.to_owned());
+                }
+            }
+        }
+        all
+    }
+
+    /// Returns an address that covers the host.
+    #[must_use]
+    pub fn covering(&self, host: &str) -> Option<&str> {
+        let wildcard = || self.wildcards.iter().find(|uri| matches_pattern(split(uri).0, host, '.'));
+        self.hosts.get(host).or_else(wildcard).map(String::as_str)
+    }
+}
+
 /// Returns the name of an application that asks for a login at a path of `original`, but not at that of its `alias`.
 #[must_use]
 pub fn missing_login<'a>(alias: &str, original: &str, applications: &'a [Value]) -> Option<&'a str> {

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 pub use self::addresses::{covers, split};
 use self::addresses::{is_private, is_public, normalized};
 pub(crate) use self::login::awaited_login;
-pub use self::login::{is_protected_by, missing_login};
+pub use self::login::{ForeignAddresses, is_protected_by, missing_login};
 pub use self::login::{overlaps, unprotected_hosts};
 pub use self::policies::is_opaque;
 use super::derived::{self, derived_hooks};
@@ -45,7 +45,7 @@ pub static HOOKS: Hooks = hooks! {
     }
     deletion {
         has_nothing_to_lose: |wire| !has_private_destinations(wire),
-        unmanaged: |it, wire| policies::unlisted(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
+        unmanaged: |it, wire| policies::unmanaged(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
     }
     exposure {
         widens,

@@ -45,7 +45,7 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
     others.retain(|other| other["type"] != "bookmark");
     let bypassed = Vec::from_iter(others.iter().filter(|other| is_wide_open(other)).flat_map(uris));
     let protected = Vec::from_iter(others.iter().filter(|other| !admits_everyone(other)).flat_map(uris));
-    let (mut open, mut unseen) = (BTreeSet::new(), BTreeSet::new());
+    let (mut open, mut records, mut unseen) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     for (pattern, path) in former.into_iter().map(split) {
         if protected.iter().any(|other| covers(other, pattern, path)) {
             continue;
@@ -59,18 +59,25 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
         let address = Address { pattern, path, is_deleted: application.is_deleting(), bypassed: &bypassed };
         for zone in &zones {
             open.extend(address.open_balancers(zone, list));
-            open.extend(address.open_records(zone, list));
+            records.extend(address.open_records(zone, list, &mut open));
         }
     }
-    let hosts = Vec::from_iter(open).join(", ");
+    let is_only_records = open.is_empty();
+    let hosts = Vec::from_iter(&open | &records).join(", ");
     let problem = (!hosts.is_empty())
         .then(|| format!("{hosts} would be left without a login; the wait ends once nothing serves it"));
-    Opened { problem, unseen_hosts: Vec::from_iter(unseen) }
+    Opened { problem, is_only_records, unseen_hosts: Vec::from_iter(unseen) }
 }
 
 impl Address<'_> {
-    /// Names the DNS records of a zone through which the address would be served without a token.
-    fn open_records(&self, zone: &Value, list: &mut Lister<'_>) -> Vec<String> {
+    /// Names the DNS records of a zone through which the address would be served without a token, and adds the Worker
+    /// routes behind them to `workers`.
+    fn open_records(
+        &self,
+        zone: &Value,
+        list: &mut Lister<'_>,
+        workers: &mut BTreeSet<String>,
+    ) -> Vec<String> {
         let pattern = self.pattern;
         let mut records = list(RECORD_KIND, zone["id"].as_str());
         records.retain(|record| overlaps(pattern, text(record, "name")));
@@ -86,13 +93,13 @@ impl Address<'_> {
                 if !stays_closed(tunnel, list, |rules| self.is_closed(rules, name)) {
                     open.push(format!("the DNS record of {name}"));
                 }
-                open.extend(self.open_workers(name, zone, list));
+                workers.extend(self.open_workers(name, zone, list));
                 continue;
             }
             if hides_wildcard {
                 continue;
             }
-            open.extend(self.open_workers(pattern, zone, list));
+            workers.extend(self.open_workers(pattern, zone, list));
             let is_closed = |rules: &[Value]| {
                 let staying = rules.iter().filter(|rule| !self.is_deleted || rule["hostname"] != pattern);
                 (!own.is_empty() || self.is_closed(rules, pattern)) && self.is_closed(staying, pattern)

@@ -9,6 +9,7 @@ use crate::hooks::access_policy::{self, DURATION};
 use crate::hooks::access_rules::{self, LISTS};
 use crate::hooks::{derived, rule};
 use crate::json::{as_items, items, text};
+use crate::names;
 use crate::table::{FieldUpdate, Parents, SpecError, invalid};
 
 /// The entry of `status.appliedFields` that allows removing own policies, also once the spec has none left.
@@ -106,10 +107,16 @@ pub(super) fn unlisted<'w>(spec: &Value, wire: &'w Value) -> impl Iterator<Item 
     matched(spec, wire).into_iter().filter_map(|(policy, at)| at.is_none().then_some(policy))
 }
 
+/// Those of them that no manifest brings back. The policy of a route's login annotation is kflare's.
+pub(super) fn unmanaged<'w>(spec: &Value, wire: &'w Value) -> impl Iterator<Item = &'w Value> + use<'w> {
+    unlisted(spec, wire).filter(|policy| policy["name"] != names::LOGIN)
+}
+
 pub(super) fn blocks(&FieldUpdate { resource, wire, is_adoption, .. }: &FieldUpdate<'_>) -> Option<String> {
     let spec = &resource.spec;
-    let manages_own = !is_adoption && (applied(spec).is_some() || resource.applied_fields().contains(OWN));
-    if let Some(policy) = unlisted(spec, wire).next().filter(|_| !manages_own) {
+    let has_own = applied(spec).is_some() || resource.applied_fields().contains(OWN);
+    let manages_own = !is_adoption && (has_own || names::is_login(&resource.metadata));
+    if let Some(policy) = unmanaged(spec, wire).next().filter(|_| !manages_own) {
         return Some(format!(
             "the policy {} exists only within this application, and an update would destroy it; copy it from \
              `kflare export` or add {{id: {}}} to spec.policies to keep it, or delete it in the dashboard",

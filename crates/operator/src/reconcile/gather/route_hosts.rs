@@ -22,6 +22,10 @@ impl RouteHosts for OfIndex {
     fn rules_of_tunnel(&self, id: &str) -> Option<Vec<Value>> {
         self.0.of_tunnel(id)
     }
+
+    fn relies_on(&self, application: &kinds::Key) -> bool {
+        self.0.relies_on(application)
+    }
 }
 
 fn needs_rules(member: &Member) -> bool {

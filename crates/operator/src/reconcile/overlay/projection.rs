@@ -7,8 +7,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::error::Class;
-use plan::model::ReadFault;
-use plan::model::act::{Part, Patch, Target};
+use jiff::Timestamp;
+use kinds::Kind;
+use kinds::names::ADOPTION_POLICY;
+use plan::model::act::{Part, Patch, Target, Verb};
+use plan::model::{Projection, ReadFault};
 use plan::predict::{self, placeholder_id};
 use plan::routing::model::watched::Watched;
 use plan::routing::source::unit_of;
@@ -16,6 +19,7 @@ use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, 
 use serde_json::Value;
 
 use super::{Collection, Inner, Overlay, wire};
+use crate::cache::Source;
 use crate::state::Shared;
 
 impl Overlay {
@@ -78,6 +82,11 @@ impl Overlay {
     }
 
     pub(super) fn patch(&self, act: &Act, patch: &Patch, shared: &Shared) -> Outcome {
+        if let Target::Kind(kind) = patch.target
+            && act.parts.iter().any(|part| part.member.kind == Projection::Logins.name())
+        {
+            return kinds::kind(kind).map_or(Outcome::Gone, |kind| write_resource(kind, patch, shared));
+        }
         let state = shared.lock();
         let base = match patch.target {
             Target::Kind(kind) => state.cache.get(kind, &patch.key).found().cloned(),
@@ -110,6 +119,32 @@ impl Overlay {
             Err(error) => Outcome::KubernetesFailed(error.to_string()),
         }
     }
+}
+
+/// Creates, edits or deletes a resource in the cache, as its watch event would. A plan shows the writes that follow from that.
+fn write_resource(kind: &'static Kind, patch: &Patch, shared: &Shared) -> Outcome {
+    let mut state = shared.lock();
+    let base = state.cache.get(kind.name, &patch.key).found().cloned().unwrap_or_default();
+    let Ok(mut resource) = predict::patched(&base, &patch.body) else { return Outcome::Stale };
+    if patch.verb == Verb::Create {
+        resource.metadata.uid = placeholder_id(&MemberId::new(kind, patch.key.clone()));
+        // Without the cluster, every resource is assumed to own its object.
+        if state.routing.as_ref().is_some_and(|index| index.settings.is_partial) {
+            resource.metadata.annotations.insert(ADOPTION_POLICY.to_owned(), "adopt-or-create".to_owned());
+        }
+    }
+    resource.metadata.generation += i64::from(resource.spec != base.spec);
+    if patch.verb == Verb::Delete {
+        resource.metadata.deletion_timestamp = Some(Timestamp::UNIX_EPOCH);
+    }
+    state.take(kind, &resource, if patch.verb == Verb::Create { Source::List } else { Source::Own(None) });
+    if patch.verb != Verb::Delete {
+        return Outcome::Done(Reply::Kubernetes(Box::new(resource)));
+    }
+    if !resource.has_finalizer() {
+        state.take_deletion(kind, &patch.key, None);
+    }
+    Outcome::Gone
 }
 
 impl Inner {

@@ -47,6 +47,8 @@ impl Index {
             let all = cache.all(APPLICATION_KIND).into_iter();
             self.watched.topology.applications =
                 Some(all.filter_map(|one| Some((one.key.clone(), read(&one, cache)?))).collect());
+            let has_login = self.created_applications().next().is_some();
+            self.memory.logins.is_used |= has_login;
         }
     }
 
@@ -57,14 +59,23 @@ impl Index {
         if all.get(key) == now.as_ref() {
             return;
         }
-        let texts = BTreeSet::from_iter(all.remove(key).iter().chain(&now).flat_map(host_texts));
+        let before = all.remove(key);
+        let versions = || before.iter().chain(&now);
+        let texts = BTreeSet::from_iter(versions().flat_map(host_texts));
+        // An HTTPRoute may get its host from a listener.
+        let created = Vec::from_iter(versions().filter_map(|version| version.created.clone()));
+        self.memory.logins.is_used |= !created.is_empty();
+        // The watch event of kflare's own create changes nothing for the unit.
+        let is_own_create = self.memory.logins.unseen_writes.remove(key).is_some() && before.is_none();
         let names_host =
             |row: &Row| str::from_utf8(&row.bytes).is_ok_and(|json| texts.iter().any(|it| json.contains(it)));
         all.extend(now.map(|now| (key.clone(), now)));
         let mut affected = Vec::new();
         for (from, route, row) in self.routes() {
             let is_near = route.namespace == key.namespace;
-            if is_near && row.application.as_deref() == Some(&key.name)
+            let is_listed = || created.iter().any(|created| created.lists(&from.key(route.clone())));
+            if is_near
+                && (row.application.as_deref() == Some(&key.name) || from.route.is_optional && is_listed())
                 || (is_near || row.application.is_some()) && names_host(row)
             {
                 affected.push((from, route.clone()));
@@ -75,6 +86,10 @@ impl Index {
             }
         }
         if affected.is_empty() {
+            // Otherwise the reconcile of the rules queues the unit.
+            if !is_own_create {
+                self.wake_logins(wakes);
+            }
             return;
         }
         self.watched.changes += 1;
@@ -139,11 +154,12 @@ impl Index {
     /// The Warnings about Access and load balancers from the rules of all tunnels. Held and published routes get them too.
     pub(crate) fn access_notices(&self, key: &RouteKey) -> impl Iterator<Item = &Notice> {
         let all = self.memory.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
-        all.filter(|notice| {
+        let of_rules = all.filter(|notice| {
             matches!(
                 notice.reason(),
                 Reason::AccessNotReady | Reason::AccessTokenRefused | Reason::ObjectKept
             )
-        })
+        });
+        of_rules.chain(self.login_notices(key))
     }
 }

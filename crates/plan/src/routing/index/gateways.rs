@@ -145,8 +145,16 @@ impl Index {
             waiting.for_each(|(source, _)| self.wake_rules_of(source, wakes));
         }
         let after = self.object(of.kind, key);
-        let Effect { mut is_global, is_grant, hosts, retained, statuses } =
+        let Effect { mut is_global, is_grant, mut hosts, retained, statuses } =
             gateway::effect(of, [before, after.as_ref()], is_content, (&self.watched.topology, self));
+        if is_content && of.kind == HTTP_ROUTE.kind && self.may_have_lost_login(key) {
+            let parents = self.row(of.kind, key).into_iter().flat_map(|row| &row.parents);
+            let is_published = |parent: &&Key| {
+                let gateway = self.watched.topology.get(GATEWAY, (*parent).clone());
+                gateway.is_some_and(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some())
+            };
+            hosts.extend(parents.filter(is_published).cloned());
+        }
         self.memory.retained.extend(retained.into_iter().map(|host| (host, self.watched.changes)));
         wakes.extend(statuses.iter().map(|key| GATEWAYS.member(key)));
         for (route, row) in self.rows(HTTP_ROUTE).take_while(|_| is_grant) {

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::Key;
 use serde_json::{Value, json};
 
 use super::view::RoutingView;
@@ -16,6 +17,8 @@ use crate::routing::tunnel::rules::{Rule, assemble};
 pub struct HostRules {
     view: RoutingView,
     cluster_domain: String,
+    /// The applications of logins that a route relies on without asking for them.
+    relied_on: BTreeSet<Key>,
     /// The tunnels whose rules kflare writes, or may write, by ID. After a start, the default tunnel has none yet.
     tunnels: BTreeMap<Option<String>, TunnelSource>,
 }
@@ -31,8 +34,12 @@ impl Index {
                 tunnels.insert(id, source.clone());
             }
         }
+        let view = self.view()?;
+        let logins = self.login_routes(&view).into_iter();
+        let relied_on = logins.filter(|(_, routes)| !routes.relying.is_empty()).map(|(key, _)| key).collect();
         Some(HostRules {
-            view: self.view()?,
+            view,
+            relied_on,
             cluster_domain: self.settings.config.cluster_domain.clone(),
             tunnels,
         })
@@ -54,6 +61,12 @@ impl HostRules {
     pub fn of_tunnel(&self, id: &str) -> Option<Vec<Value>> {
         let tunnel = self.tunnels.get(&Some(id.to_owned())).or_else(|| self.tunnels.get(&None))?;
         Some(self.rules(tunnel))
+    }
+
+    /// Whether a route would be open without the application of a login, and has not said that it is public.
+    #[must_use]
+    pub fn relies_on(&self, application: &Key) -> bool {
+        self.relied_on.contains(application)
     }
 
     fn rules(&self, tunnel: &TunnelSource) -> Vec<Value> {

@@ -222,6 +222,8 @@ pub(crate) struct LastRecordsSync {
     pub(crate) may_inherit_a_write: bool,
     /// Hosts that are not served, each with the conflict that blocks it, and those that another tool also claims.
     pub(crate) conflicts: BTreeMap<String, HostOutcome>,
+    /// The hosts of routes whose record belongs to a DNSRecord.
+    pub(crate) claimed: BTreeSet<String>,
     /// The IDs of the records at the hosts of routes.
     pub(crate) addresses: BTreeSet<String>,
     /// The names of the CNAMEs that have been reported as left behind.
@@ -311,6 +313,15 @@ impl LastRecordsSync {
             DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
         }));
         self.led_among = ours.to_vec();
+    }
+
+    /// Whether the host's record is that of a route, in this cluster or in a peer.
+    pub(crate) fn is_of_route(&self, host: &str) -> bool {
+        let has_conflict = !matches!(
+            self.conflicts.get(host),
+            None | Some(HostOutcome::Standby(_) | HostOutcome::Shared(_))
+        );
+        self.led.contains_key(host) && !has_conflict && !self.claimed.contains(host)
     }
 
     /// Whether a reconcile that knew every tunnel in `ours` pointed the host to this tunnel, as far as it could.

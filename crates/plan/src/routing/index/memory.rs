@@ -9,6 +9,7 @@ use kinds::Key;
 
 use super::holders::OtherHolders;
 use super::last_sync::{AccountZones, LastRecordsSync, Predicted, Reported};
+use super::logins::LoginMemory;
 use super::mass_removal::PendingRemovals;
 use super::requested::Requests;
 use super::stored_marks::GatewayMarks;
@@ -60,6 +61,8 @@ pub struct Memory {
     pub(super) rechecks: BTreeSet<RouteKey>,
     /// The marks of published Gateways. They are read from the Lease, and the wait after a Gateway's deletion begins again.
     pub(crate) marks: GatewayMarks,
+    /// The state of the unit `Logins`. Its first reconcile finds the Warnings again, and a grace period begins again.
+    pub(crate) logins: LoginMemory,
     /// The units that wait for finalizers, each with the number that were missing. The wait only saves writes, and it
     /// begins again.
     pub(super) waiting_units: BTreeMap<MemberId, usize>,

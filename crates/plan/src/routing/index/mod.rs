@@ -18,6 +18,7 @@ pub mod holders;
 pub mod host_rules;
 pub(crate) mod https;
 pub(crate) mod last_sync;
+pub(crate) mod logins;
 mod marks;
 pub(crate) mod mass_removal;
 mod memory;
@@ -45,6 +46,7 @@ mod watched;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::names::LOGIN;
 use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Resource};
 
@@ -231,6 +233,7 @@ impl Index {
             (from.correct)(&mut object.metadata, self.settings.deletion_guards);
             self.ignore_adoption(&mut object.metadata);
             self.note_added_restriction(from, &mut object);
+            self.memory.logins.is_used |= object.metadata.annotations.contains_key(LOGIN);
         }
         let key = object.key();
         if object.is_deleting() && self.keep_last_copy(of, &key, Some(&object.metadata.uid), wakes) {
@@ -324,6 +327,9 @@ impl Index {
             self.memory.last_copies.remove(key);
         }
         self.watched.topology.objects.remove(&(of.kind, key.clone()));
+        if of.role == Role::Route {
+            self.wake_logins(wakes);
+        }
         if of.is_optional {
             wakes.extend(RouteSource::of(of.kind).map(|from| from.member(key)));
             self.gateway_object_changed((of, key), Some(&row.object()), true, wakes);

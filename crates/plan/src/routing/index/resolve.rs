@@ -37,6 +37,7 @@ impl Index {
                 self.mark_foreign_rules(&mut view);
             }
         }
+        self.apply_logins(&mut view);
         Some(view)
     }
 

@@ -12,7 +12,7 @@ use kinds::{Key, Resource};
 
 use super::view::Routed;
 use crate::model::version::{Source, is_newer};
-use crate::routing::model::{SERVICE, SourceSettings, Watched, is_observed};
+use crate::routing::model::{Required, SERVICE, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::objects::GATEWAY;
@@ -30,7 +30,7 @@ pub(crate) struct Row {
     pub(crate) services: Box<[Key]>,
     /// The Gateways that an HTTPRoute references.
     pub(crate) parents: Box<[Key]>,
-    /// The name of the application that protects the object. Empty if its annotation is wrong.
+    /// The name of the application that protects the object. Empty if kflare creates it, or its annotation is wrong.
     pub(crate) application: Option<Box<str>>,
     /// Whether the object has its source's finalizer.
     pub(crate) is_prepared: bool,
@@ -114,7 +114,10 @@ impl Store {
             changed,
             services: from.iter().flat_map(|from| (from.references)(&object, SERVICE)).collect(),
             parents: from.iter().flat_map(|from| (from.references)(&object, GATEWAY)).collect(),
-            application: from.and_then(|_| declared(&object)).map(|one| one.unwrap_or_default().name.into()),
+            application: from.and_then(|_| declared(&object)).map(|requirement| match requirement {
+                Ok(Required::Named(key)) => key.name.as_str().into(),
+                Ok(Required::Login(_)) | Err(_) => Box::default(),
+            }),
             is_prepared,
             is_observed: is_observed(&object),
             is_deleting: object.is_deleting(),

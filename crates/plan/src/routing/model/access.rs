@@ -4,6 +4,7 @@
 //! that application is missing, shadowed or not yet in effect.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::hooks::access_application::{covers, split, unprotected_hosts};
 use kinds::json::items;
@@ -14,6 +15,7 @@ use serde::Serialize;
 
 use super::backend::UNAVAILABLE;
 use super::exposure::Exposure;
+use super::login::{Admitted, Created, LoginRequest};
 use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
 use crate::RouteKey;
@@ -30,8 +32,34 @@ pub struct TokenCheck {
     aud_tag: [String; 1],
 }
 
-/// The application that must protect a route, or the reason why the route is closed without one.
-pub(crate) type Requirement = Result<Key, String>;
+/// What must protect a route, or the reason why the route is closed without it.
+pub(crate) type Requirement = Result<Required, String>;
+
+/// The application that must protect a route.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Required {
+    /// The one with this key.
+    Named(Key),
+    /// For each host, the one that kflare creates.
+    Login(Arc<Admitted>),
+}
+
+impl Required {
+    pub(crate) fn named(&self) -> Option<&Key> {
+        match self {
+            Self::Named(key) => Some(key),
+            Self::Login(_) => None,
+        }
+    }
+
+    /// The key of the application of a host.
+    pub(crate) fn at(&self, host: &str) -> Key {
+        match self {
+            Self::Named(key) => key.clone(),
+            Self::Login(admitted) => Key::new(&admitted.namespace, host),
+        }
+    }
+}
 
 /// What routing reads of an application. Its Ready condition does not count, so that an outage of Cloudflare's API or a
 /// refused edit locks nobody out.
@@ -43,7 +71,7 @@ pub(crate) struct Application {
     /// Whether its spec is about to be reconciled for the first time.
     pub(crate) is_pending: bool,
     /// Its `spec.domain`, as long as its status has no object.
-    wanted_domain: Option<String>,
+    pub(crate) wanted_domain: Option<String>,
     /// A hash of its spec.
     spec: String,
     /// Whether a predecessor has given it its object, which the status does not show yet.
@@ -52,6 +80,8 @@ pub(crate) struct Application {
     pub(crate) unprotected: BTreeSet<String>,
     /// The setting through which it admits requests without a token.
     pub(crate) bypass: Option<&'static str>,
+    /// Set if it is the application of a route's annotation.
+    pub(crate) created: Option<Box<Created>>,
 }
 
 /// Requests that Access admits without the token that their route requires.
@@ -80,6 +110,10 @@ pub(crate) struct Access {
     pub(crate) notices: Vec<(RouteKey, Notice)>,
     /// What cloudflared refuses, unless a rule of another route serves it.
     pub(crate) refusals: Vec<Refusal>,
+    /// The logins that it asks for, or that the HTTPRoutes of a published Gateway ask for.
+    pub(crate) logins: Vec<LoginRequest>,
+    /// Whether one of those does not exist yet.
+    pub(crate) lacks_login: bool,
 }
 
 impl Application {
@@ -126,6 +160,7 @@ impl Application {
                 BTreeSet::new()
             },
             bypass,
+            created: Created::of(object).map(Box::new),
         }
     }
 
@@ -184,7 +219,7 @@ impl Exposure {
         self.is_protected = true;
         match check {
             _ if !forwards(&self.service) => {}
-            Some(check) => std::sync::Arc::make_mut(&mut self.origin).access = Some(Box::new(check)),
+            Some(check) => Arc::make_mut(&mut self.origin).access = Some(Box::new(check)),
             None => (self.service, self.origin) = (UNAVAILABLE.to_owned(), OriginSettings::none()),
         }
     }

@@ -10,6 +10,7 @@ pub mod domain_filter;
 pub mod events;
 pub mod exposure;
 pub(crate) mod https;
+pub(crate) mod login;
 pub(crate) mod marks;
 pub mod notice;
 pub mod options;
@@ -23,7 +24,7 @@ pub mod wakes;
 pub mod watched;
 
 pub(crate) use self::access::Refusal;
-pub(crate) use self::access::{Access, Application, Requirement, TokenCheck, forwards, warning};
+pub(crate) use self::access::{Access, Application, Required, Requirement, TokenCheck, forwards, warning};
 pub use self::attributes::RecordAttributes;
 pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
 pub use self::backend::{FAILED, NOT_FOUND, Permission, SERVICE, Services, UNAVAILABLE, Unavailable};

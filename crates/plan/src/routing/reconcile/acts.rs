@@ -188,6 +188,12 @@ pub(crate) fn create_tunnel(gateway: &MemberId, manifest: Value) -> Act {
     kubernetes(gateway, Write::Prepare, Patch { verb, ..patch })
 }
 
+/// Creates, changes or deletes the AccessApplication of a login.
+pub(super) fn write_application(member: &MemberId, verb: Verb, key: Key, body: Value) -> Act {
+    let patch = Patch::merge(Target::Kind(names::APPLICATION_KIND), key, body);
+    kubernetes(member, Write::Prepare, Patch { verb, ..patch })
+}
+
 /// Sets or removes an annotation on a Tunnel. The patch includes the UID, so it fails if the Tunnel has been recreated.
 #[must_use]
 pub fn annotate_tunnel(member: &MemberId, object: &Resource, (key, value): (&str, Option<&str>)) -> Act {

@@ -306,6 +306,7 @@ fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Pro
             .and_then(obstacle),
     );
     let is_written = one.exposed.standing == RouteState::Served
+        && !index.awaits_login(&one.exposed)
         && served
             .is_some_and(|served| served.rules.at >= Some(since) && index.has_records(served, &hosts, since));
     let is_stuck = one.exposed.is_held() && one.is_prepared();

@@ -13,6 +13,7 @@
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
 //! | `PeerTunnels` | account | `peer_tunnels` | Queues the zones when a tunnel that may get or lose hosts goes up or down |
 //! | `Route` | route | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
+//! | `Logins` | operator | `logins` | Creates, changes and deletes the AccessApplications of `kflare.dev/login` |
 //! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served, the marks of published ones, and the holders of shared hosts |
 //!
 //! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
@@ -23,6 +24,7 @@ mod conditions;
 mod error;
 mod events;
 mod gateway_tunnel;
+mod logins;
 mod marker;
 mod observed;
 mod peer_tunnels;
@@ -104,6 +106,7 @@ impl Reconcile {
             (Some(next), _) => end(next),
             (None, Projection::Tunnel) => Ok(boxed(tunnel::Tunnel::new(place))),
             (None, Projection::GatewayMarker) => Ok(boxed(marker::Marker::new())),
+            (None, Projection::Logins) => logins::Logins::begin(cx).map(boxed),
             (None, Projection::Route(_)) => {
                 Ok(match RouteSource::of_member(&of.member(place.clone())).map(|from| &from.status) {
                     Some(StatusForm::Conditions(reporter)) => {
@@ -169,12 +172,16 @@ impl Reconcile {
             (&self.observed.member, done.as_ref().err().map(|error| error.message.clone()));
         let next = done.unwrap_or_else(|error| error.again);
         cx.effects.warnings.extend(failure.clone());
+        let writes = [Projection::TunnelRules, Projection::HostRecords].map(Projection::name);
+        if writes.contains(&member.kind) {
+            // Every edit of a route leads here, and these units already wait to take many edits at once.
+            cx.index.wake_logins(cx.wakes);
+        }
         if let Some(predicted) = &mut cx.index.memory.predicted {
             predicted.errors.remove(member);
             predicted.errors.extend(failure.map(|failure| (member.clone(), failure)));
             return next;
         }
-        let writes = [Projection::TunnelRules, Projection::HostRecords].map(Projection::name);
         if writes.contains(&member.kind) { self.after_unanswered(next, cx) } else { next }
     }
 

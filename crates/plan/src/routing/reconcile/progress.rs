@@ -148,7 +148,7 @@ impl Index {
             one.standing != RouteState::Going
                 || matches!(notice, Notice::NotWritten(_) | Notice::SyncFailed { .. })
         });
-        one.notices.iter().cloned().chain(seen).collect()
+        one.notices.iter().chain(self.login_notices(&one.route.key)).cloned().chain(seen).collect()
     }
 
     /// The notices for a route from the reconciles of its tunnel and zones.

@@ -142,8 +142,9 @@ impl Status {
             _ if object.is_deleting() || is_observed(object) => {}
             RouteState::Held(_) => status.finalizer = Some(true),
             RouteState::Served => {
-                let stands =
-                    served.filter(|served| served.rules.at >= Some(since) && !served.rules.is_deleted);
+                let stands = served.filter(|served| {
+                    served.rules.at >= Some(since) && !served.rules.is_deleted && !index.awaits_login(one)
+                });
                 let has_records = stands.is_some_and(|served| index.has_records(served, &hosts, since));
                 // The address records which tunnel the hosts use, even across restarts, so it changes only after the
                 // DNS records do.

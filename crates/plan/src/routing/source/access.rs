@@ -2,19 +2,21 @@
 //! typo closes the route instead of publishing it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{ACCESS, REQUIRE_ACCESS};
+use kinds::names::{ACCESS, LOGIN, REQUIRE_ACCESS};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
-use super::Topology;
 use super::interface::Inputs;
+use super::{Topology, login};
+use crate::dns::host::is_wildcard;
 use crate::model::finding::Scope;
 use crate::protective::{entries, letters, name_of, resembles};
 use crate::routing::model::{
-    Access, Application, DefaultBackend, Exposed, Notice, OriginSettings, Path, Requirement, RouteState,
-    Severity, TokenCheck, UNAVAILABLE, Watched, is_dns_name, warning,
+    Access, Application, DefaultBackend, Exposed, Notice, OriginSettings, Path, Required, Requirement,
+    RouteState, Severity, TokenCheck, UNAVAILABLE, Watched, is_dns_name, warning,
 };
 
 /// Holds the description of a misspelled annotation in kflare's copy of a route. No real key can contain a space.
@@ -29,19 +31,28 @@ pub(super) fn is_attempt(key: &str) -> bool {
         || key.ends_with("/auth")
         || ["acces", "acess"].iter().any(|part| letters(key).contains(part)))
         && (is_ours()
-            || name_of(key).is_some_and(|(name, has_prefix)| has_prefix && resembles(&name, &["access"])))
+            || name_of(key)
+                .is_some_and(|(name, has_prefix)| has_prefix && resembles(&name, &["access", "login"])))
 }
 
 /// Records a misspelled or misplaced annotation before it is pruned.
 pub(super) fn note_mistake(route: &mut Meta) {
-    let wrong =
-        entries(route).find(|(field, key, _)| (*field, *key) != ("annotation", ACCESS) && is_attempt(key));
+    let is_right = |field, key| field == "annotation" && [ACCESS, LOGIN].contains(&key);
+    let wrong = entries(route).find(|(field, key, _)| !is_right(*field, *key) && is_attempt(key));
     if let Some((field, key, _)) = wrong {
-        let text = format!(
-            "{field} {key} is misspelled or misplaced; replace it with annotation {ACCESS} and the name of an {APPLICATION_KIND}"
-        );
+        let right = match meant(key) {
+            LOGIN => format!("{LOGIN} and the addresses that may enter"),
+            _ => format!("{ACCESS} and the name of an {APPLICATION_KIND}"),
+        };
+        let text = format!("{field} {key} is misspelled or misplaced; replace it with annotation {right}");
         route.annotations.insert(MISTAKE.to_owned(), text);
     }
+}
+
+/// The annotation that an attempt stands for.
+pub(super) fn meant(key: &str) -> &'static str {
+    let name = letters(key.rsplit(['/', '.']).next().unwrap_or(key));
+    if resembles(&name, &["login"]) { LOGIN } else { ACCESS }
 }
 
 pub(super) fn is_required(class: &Meta) -> bool {
@@ -50,8 +61,11 @@ pub(super) fn is_required(class: &Meta) -> bool {
 
 /// What an object's own metadata asks for. An empty value is a mistake, since it usually comes from a template.
 pub(crate) fn declared(Resource { metadata, .. }: &Resource) -> Option<Requirement> {
+    if let Some((admitted, _)) = login::parse(metadata) {
+        return Some(Ok(Required::Login(Arc::new(admitted))));
+    }
     Some(match metadata.raw_annotation(ACCESS) {
-        Some(name) if is_dns_name(name) => Ok(Key::new(&metadata.namespace, name)),
+        Some(name) if is_dns_name(name) => Ok(Required::Named(Key::new(&metadata.namespace, name))),
         Some(value) => Err(format!(
             "annotation {ACCESS} is {value:?}; set it to the name of an {APPLICATION_KIND} in namespace {}",
             metadata.namespace
@@ -97,9 +111,23 @@ pub(crate) fn resolve(
     path: &Path,
     inputs: &Inputs<'_>,
 ) -> Result<TokenCheck, String> {
-    let key = requirement.as_ref()?;
+    let required = requirement.as_ref()?;
     let host = host.ok_or("Access cannot protect a rule without a host; give it one")?;
-    let why = match application(key, inputs) {
+    let key = required.at(host);
+    let found = match required {
+        Required::Named(_) => application(&key, inputs),
+        Required::Login(_) if is_wildcard(host) => {
+            return Err(format!(
+                "annotation {LOGIN} cannot protect the wildcard host {host:?}; name each host, or use annotation {ACCESS} \
+                 with an {APPLICATION_KIND} for the wildcard"
+            ));
+        }
+        Required::Login(_) => {
+            let all = inputs.topology.applications.as_ref();
+            all.and_then(|all| all.get(&key)).filter(|application| application.created.is_some())
+        }
+    };
+    let why = match found {
         None if inputs.topology.applications.is_none() => {
             "cannot be read yet; wait for kflare to find its CRD, and if that takes more than a minute, run `kflare check`".to_owned()
         }
@@ -117,20 +145,31 @@ pub(crate) fn resolve(
     Err(format!("{APPLICATION_KIND} {key} {why}"))
 }
 
+fn named(requirement: &Requirement) -> Option<&Key> {
+    requirement.as_ref().ok()?.named()
+}
+
+/// Whether the unit `Logins` creates the application of this host, and so says why there is none.
+pub(crate) fn is_created_for(requirement: &Requirement, host: &str, inputs: &Inputs<'_>) -> bool {
+    matches!(requirement, Ok(Required::Login(_)))
+        && !is_wildcard(host)
+        && inputs.topology.applications.is_some()
+}
+
 /// Whether the required application is about to be created or updated.
 pub(crate) fn is_pending(requirement: &Requirement, inputs: &Inputs<'_>) -> bool {
-    requirement.iter().filter_map(|key| application(key, inputs)).any(|one| one.is_pending)
+    named(requirement).and_then(|key| application(key, inputs)).is_some_and(|required| required.is_pending)
 }
 
 /// Whether the required application has just been given its object, and has yet to report it.
 pub(crate) fn has_inherited(requirement: &Requirement, inputs: &Inputs<'_>) -> bool {
-    requirement.iter().filter_map(|key| application(key, inputs)).any(|required| required.has_inherited)
+    named(requirement).and_then(|key| application(key, inputs)).is_some_and(|required| required.has_inherited)
 }
 
 /// Returns the warning for a route whose application is not Ready yet, because it takes over the object of another. The old
 /// login is still in force, so the route keeps the rules that are protected.
 fn rename_warning(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Notice> {
-    let key = requirement.as_ref().ok()?;
+    let key = named(requirement)?;
     let renamed =
         application(key, inputs).filter(|required| required.check.is_err() && !required.is_pending)?;
     let mut text = format!("changes wait until {APPLICATION_KIND} {key} is Ready");
@@ -144,15 +183,30 @@ fn rename_warning(requirement: &Requirement, inputs: &Inputs<'_>) -> Option<Noti
 
 impl Exposed {
     /// Protects all paths of a route, whatever else is wrong with it.
-    pub(crate) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
+    pub(crate) fn protected(
+        mut self,
+        route: &Meta,
+        requirement: Option<Requirement>,
+        inputs: &Inputs<'_>,
+    ) -> Self {
         let Some(requirement) = requirement else { return self };
-        let current = requirement.iter().find_map(|key| application(key, inputs)?.check.clone().ok());
+        let current = named(&requirement).and_then(|key| application(key, inputs)?.check.clone().ok());
+        let mut access = Access { checks: [(None, current)].into(), ..Access::default() };
         // Each with the hosts that it closes.
         let mut reasons = BTreeMap::<String, BTreeSet<String>>::new();
         for exposure in &mut self.exposures {
             let check = resolve(&requirement, exposure.host.as_deref(), &exposure.path, inputs);
-            let host = exposure.host.clone();
-            exposure.protect(check.map_err(|why| reasons.entry(why).or_default().extend(host)).ok());
+            match (exposure.host.as_deref(), &check) {
+                (Some(host), _) if is_created_for(&requirement, host, inputs) => {
+                    if access.checks.insert(exposure.host.clone(), check.clone().ok()).is_none() {
+                        access.logins.extend(login::request(route, &self.route, host));
+                    }
+                    access.lacks_login |= check.is_err();
+                }
+                (_, Err(why)) => reasons.entry(why.clone()).or_default().extend(exposure.host.clone()),
+                (_, Ok(_)) => {}
+            }
+            exposure.protect(check.ok());
         }
         if let Some(last) = self.catch_all.as_deref_mut() {
             *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::none() };
@@ -169,9 +223,8 @@ impl Exposed {
                 self.notices.extend(texts.into_iter().map(|(scope, text)| warning(scope, text)));
             }
         }
-        let (checks, namespace) =
-            ([(None, current)].into(), requirement.ok().map(|key| key.namespace.to_string()));
-        Self { access: Some(Box::new(Access { checks, namespace, is_awaited, ..Access::default() })), ..self }
+        let namespace = requirement.ok().map(|required| required.at("").namespace.to_string());
+        Self { access: Some(Box::new(Access { namespace, is_awaited, ..access })), ..self }
     }
 }
 
@@ -183,7 +236,8 @@ mod tests {
     fn typos_are_attempts_and_the_keys_of_other_tools_are_not() {
         let group = kinds::names::GROUP;
         let typos = "G/acess G/acces G/Access G/accses G/access-application G/accessApp G.access access.G/application \
-                     kflare.io/access kflare/access kfalre.dev/acess cloudflare.dev/access G/requires-access G/open-login";
+                     kflare.io/access kflare/access kfalre.dev/acess cloudflare.dev/access G/requires-access G/open-login \
+                     G/logn G/Login G/logins G/log-in G/lgoin kflare.io/login cloudflare.dev/login G.login";
         for key in typos.replace('G', group).split(' ') {
             assert!(is_attempt(key), "{key}");
         }
@@ -194,9 +248,9 @@ mod tests {
             "example.com/access",
         ];
         let known = super::super::annotations::known();
-        for key in
-            others.into_iter().chain(known.filter(|key| ![ACCESS, kinds::names::OPEN_LOGIN].contains(key)))
-        {
+        for key in others.into_iter().chain(known.filter(|key| {
+            ![ACCESS, LOGIN, kinds::names::LOGIN_ROUTES, kinds::names::OPEN_LOGIN].contains(key)
+        })) {
             assert!(!is_attempt(key), "{key}");
         }
     }

@@ -301,7 +301,7 @@ pub(super) fn keep_protective(kind: &str, class: &mut Meta) {
 pub(super) fn warn_of_unknown(exposed: &mut Exposed, metadata: &Meta, own: &[&'static str]) {
     for (key, unknown) in metadata.annotations.keys().filter_map(|key| Some((key, unknown(key, own)?))) {
         let text = match access::is_attempt(key) {
-            true => format!("annotation {key} is unknown here; replace it with {}", key::ACCESS),
+            true => format!("annotation {key} is unknown here; replace it with {}", access::meant(key)),
             false => unknown.to_string(),
         };
         exposed.notice(Severity::Blocking, Reason::UnknownAnnotation, text);

@@ -8,6 +8,7 @@ mod foreign;
 pub mod gateway;
 pub mod ingress;
 pub(super) mod interface;
+pub(super) mod login;
 mod misspelled;
 pub(super) mod restriction;
 mod topology;

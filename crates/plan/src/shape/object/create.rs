@@ -10,7 +10,7 @@ use super::fold::ensure_complete;
 use super::need::needs_no_lookup;
 use super::read::is_named;
 use super::replace::{self, Replacement};
-use super::{balancing, displace, identical, neighbours};
+use super::{balancing, covered, displace, identical, neighbours};
 use crate::limits;
 use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
@@ -96,6 +96,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
             }
             no_create_in_flight(task, began)?;
             neighbours::ensure_may_join(task)?;
+            covered::ensure_uncovered(member)?;
             create(task, (intent, began), Vec::new())
         }
         Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),

@@ -3,11 +3,12 @@
 
 use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
+use kinds::hooks::access_application::ForeignAddresses;
 use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::listing::{exists, note_former_objects};
-use super::sub_resource;
+use super::{covered, sub_resource};
 use crate::model::{
     CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, STAND_IN, Snapshot,
     context, full_key, lag, loose_key, reading_context, tunnel_names, unexpected_response,
@@ -67,6 +68,9 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
             member.found = lookup_seen(member, &answer, began);
             if let ReadResponse::Many { items, .. } = &answer {
                 note_former_objects(member, items.iter());
+                if covered::applies(member) {
+                    covered::note(member, &ForeignAddresses::of(items.iter()));
+                }
             }
         }),
         _ => {}

@@ -23,8 +23,9 @@ fn candidate<'m>(
         && desired.upload.is_none()
         && policy::adoption(&member.object) == Ok(Adoption::Never)
         && !policy::is_observed(member)
-        // kflare chose this name, so an equal object belongs to a Gateway of another cluster.
-        && !member.object.metadata.labels.contains_key(kinds::names::gateway::TUNNEL_LABEL);
+        // kflare chose this name, so an equal object belongs to another cluster.
+        && !member.object.metadata.labels.contains_key(kinds::names::gateway::TUNNEL_LABEL)
+        && !kinds::names::is_login(&member.object.metadata);
     let found = member.found.seen().filter(|_| applies)?;
     let mut equal = found.iter().filter(|object| full_key(member, object, &context.parents) == desired.key);
     let is_free = |object: &&Value| {

@@ -13,11 +13,12 @@ use cf_api::items::Items;
 use cf_api::request::Request;
 use jiff::Timestamp;
 use kinds::Kind;
+use kinds::hooks::access_application::ForeignAddresses;
 use serde_json::Value;
 
 use super::need::needs_no_lookup;
-use super::neighbours;
 use super::rename::{changes_key, is_renaming};
+use super::{covered, neighbours};
 use crate::dns::neighbours::Dependents;
 use crate::dns::parse_record;
 use crate::model::create_intent::CreateIntent;
@@ -76,6 +77,8 @@ pub struct List {
     rivals: OnceLock<BTreeMap<String, String>>,
     /// For DNS records: the names whose addresses other records need.
     dependents: OnceLock<Dependents>,
+    /// For applications: the addresses that a login must not override.
+    addresses: OnceLock<ForeignAddresses>,
 }
 
 /// The positions of items, by a hash of their ID or key. The texts would take as much memory as the items.
@@ -109,6 +112,7 @@ impl List {
             by_key: Positions::default(),
             rivals: OnceLock::new(),
             dependents: OnceLock::new(),
+            addresses: OnceLock::new(),
         };
         if let Some(member) = snapshot.members.values().find(|member| reading_context(member).is_ok()) {
             list.index(member, 0);
@@ -171,6 +175,9 @@ impl List {
             member.progress.listed = true;
             self.show_to(member);
             self.show_rivals(member);
+            if covered::applies(member) {
+                covered::note(member, self.addresses.get_or_init(|| ForeignAddresses::of(self.items.iter())));
+            }
             if neighbours::needs_list(member) {
                 let dependents = self.dependents.get_or_init(|| {
                     let records = self.items.iter().filter_map(|item| parse_record(&item, &BTreeMap::new()));

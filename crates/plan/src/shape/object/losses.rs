@@ -300,7 +300,7 @@ impl Search<'_> {
         });
         // A token often sees zones whose records it may not read.
         self.skip_refusals(known);
-        let problem = opened.problem.or_else(|| opening::unlisted_routes(self.member));
+        let problem = opening::problem(self.member, &opened);
         self.losses.opened = problem.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
         self.losses.unseen_hosts = opened.unseen_hosts;
     }

@@ -6,6 +6,7 @@ mod adoption;
 mod apply;
 pub(crate) mod balancing;
 pub(super) mod contents;
+mod covered;
 mod create;
 mod delete;
 mod displace;
@@ -69,6 +70,7 @@ pub(super) const DRIVER: Driver = Driver {
             .or_else(|| sub_resource::remark(member))
             .or_else(|| rotation::remark(member))
             .or_else(|| update::remark(member))
+            .or_else(|| covered::remark(member))
             .or_else(|| tunnel_names::remark(member))
             .or_else(|| balancing::remark(snapshot, member))
             .or_else(|| neighbours::remark(snapshot, member))

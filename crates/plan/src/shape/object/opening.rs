@@ -3,6 +3,7 @@
 //! The rest of the edit is written at once. What is to be protected next may itself be waiting for that, and so may a
 //! revocation of access.
 
+use kinds::table::Opened;
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
@@ -30,10 +31,21 @@ pub(super) fn next_configuration(member: &Member, tunnel: &str) -> Option<Value>
     Some(json!({ "config": { "ingress": rules } }))
 }
 
-/// Says why [`next_configuration`] is not known yet.
-pub(super) fn unlisted_routes(member: &Member) -> Option<String> {
-    let Lookup::Unknown(why) = &member.host_owners.routes else { return None };
-    Some(format!("cannot check whether a route would be left without a login: {why}"))
+/// Returns what a deletion or an edit waits for, given what it would open.
+///
+/// A record does not hold up the application of a login annotation once no route relies on it, because whoever may only edit
+/// routes could not confirm that deletion.
+pub(super) fn problem(member: &Member, opened: &Opened) -> Option<String> {
+    let routes = &member.host_owners.routes;
+    let is_released = names::is_login(&member.object.metadata)
+        && routes.found().is_some_and(|routes| !routes.relies_on(&member.object.key()));
+    match routes {
+        _ if is_released && opened.is_only_records => None,
+        Lookup::Unknown(why) if opened.problem.is_none() => {
+            Some(format!("cannot check whether a route would be left without a login: {why}"))
+        }
+        _ => opened.problem.clone(),
+    }
 }
 
 /// Returns the resources whose addresses the member no longer keeps.

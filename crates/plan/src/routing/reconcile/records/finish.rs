@@ -42,6 +42,8 @@ impl Records {
                 &self.desired,
                 &self.tunnels,
             );
+            let claimed = plans.iter().filter(|plan| matches!(plan.outcome, HostOutcome::Claimed { .. }));
+            last.claimed = claimed.map(|plan| plan.host.clone()).collect();
             let frozen =
                 self.desired.handed_over.union(&self.unconnected).filter(|host| is_below(host, &zone.name));
             last.frozen = frozen.chain(postponed.iter().map(|leaving| &leaving.host)).cloned().collect();

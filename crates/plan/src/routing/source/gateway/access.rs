@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Resource;
 use kinds::json::as_items;
-use kinds::names::ACCESS;
+use kinds::names::{ACCESS, LOGIN};
 use serde_json::Value;
 
 use super::attach::{Listener, attachments};
@@ -16,18 +16,31 @@ use super::{ROUTES, publish, rules};
 use crate::dns::host::covering;
 use crate::model::finding::Scope;
 use crate::model::path::{Path, PathKind, covers};
-use crate::routing::model::access::{Access, Requirement, warning};
+use crate::routing::model::access::{Access, Required, Requirement, warning};
 use crate::routing::model::exposure::{Exposed, Exposure, RouteIdentity};
-use crate::routing::source::Topology;
-use crate::routing::source::access::{declared, has_inherited, is_pending, of_classes, resolve};
+use crate::routing::model::login::LoginRequest;
+use crate::routing::source::access::{
+    declared, has_inherited, is_created_for, is_pending, of_classes, resolve,
+};
 use crate::routing::source::interface::Inputs;
+use crate::routing::source::{Topology, login};
 
 /// A route's own application wins over its Gateway's, and a class only requires that there is one.
 pub(super) fn of_route(route: &Resource, gateways: &[&Resource], topology: &Topology) -> Option<Requirement> {
     let classes = gateways.iter().flat_map(|one| publish::references(one, GATEWAY_CLASS));
     declared(route)
-        .or_else(|| gateways.iter().find_map(|one| declared(one)))
+        .or_else(|| gateways.iter().find_map(|gateway| of_gateway(gateway)))
         .or_else(|| of_classes(GATEWAY_CLASS, classes, topology))
+}
+
+fn of_gateway(gateway: &Resource) -> Option<Requirement> {
+    match declared(gateway)? {
+        Ok(Required::Login(_)) => Some(Err(format!(
+            "annotation {LOGIN} does not work on Gateway {}; set it on each HTTPRoute, or use annotation {ACCESS}",
+            gateway.key()
+        ))),
+        requirement => Some(requirement),
+    }
 }
 
 /// A route on one listener of a published Gateway.
@@ -35,6 +48,7 @@ struct Route<'g> {
     identity: RouteIdentity,
     listener: Listener<'g>,
     requirement: Option<Requirement>,
+    login: Option<LoginRequest>,
     is_accepted: bool,
     /// Each path, and whether its match has no other condition.
     paths: Vec<(Path, bool)>,
@@ -46,7 +60,7 @@ fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<Str
     for route in inputs.children.of(gateway.key()) {
         let rules = as_items(&route.spec["rules"]);
         let has_backends = rules.iter().any(|rule| !as_items(&rule["backendRefs"]).is_empty());
-        let requirement = declared(&route).or_else(|| declared(gateway).filter(|_| has_backends));
+        let requirement = declared(&route).or_else(|| of_gateway(gateway).filter(|_| has_backends));
         let is_accepted =
             !route.is_deleting() && !publish::verdicts(&route, gateway, "True", inputs.topology).is_empty();
         let path = |one: &Value| {
@@ -67,7 +81,9 @@ fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<Str
         for one in attachments(&route, gateway, inputs.topology) {
             let (identity, requirement, paths) =
                 (ROUTES.identity_of(&route), requirement.clone(), paths.clone());
+            let login = one.host.as_ref().and_then(|host| login::request(&route.metadata, &identity, host));
             all.entry(one.host).or_default().push(Route {
+                login,
                 identity,
                 listener: one.listener,
                 requirement,
@@ -87,7 +103,7 @@ pub(super) fn protect_published(
     listeners: &BTreeMap<String, Listener<'_>>,
     inputs: &Inputs<'_>,
 ) {
-    let default = of_route(gateway, &[gateway], inputs.topology);
+    let default = of_route(&Resource::default(), &[gateway], inputs.topology);
     if default.is_none() && !inputs.children.any_protected(gateway.key()) {
         return;
     }
@@ -102,11 +118,16 @@ pub(super) fn protect_published(
         let is_usable = |one: &Requirement| resolve(one, Some(host), &whole.path, inputs).is_ok();
         let chosen = choose(named, &exposed.claimant(host).key.namespace, is_usable).or(default.clone());
         let (mut warnings, is_open) = (Vec::new(), chosen.as_ref().is_none_or(is_usable));
+        let is_created = |requirement: &Requirement| is_created_for(requirement, host, inputs);
+        let asking = named.iter().filter(|route| route.requirement.as_ref().is_some_and(is_created));
+        access.logins.extend(asking.filter_map(|route| route.login.clone()));
         if let Some(requirement) = &chosen {
             let check = resolve(requirement, Some(host), &whole.path, inputs);
             if check.is_err() && has_inherited(requirement, inputs) {
                 access.is_awaited = true;
-            } else if let (Err(why), false) = (&check, is_pending(requirement, inputs)) {
+            } else if let (Err(why), false) =
+                (&check, is_pending(requirement, inputs) || is_created(requirement))
+            {
                 warnings.extend(
                     named.iter().map(|one| (one, format!("host {host:?} returns 503, because {why}"))),
                 );
@@ -162,7 +183,10 @@ fn choose(
     let protected = || named.iter().filter_map(|one| Some((&one.identity.key, one.requirement.as_ref()?)));
     let own = || protected().filter(|(key, _)| key.namespace == namespace);
     let (first, chosen) = own().next().or_else(|| protected().find(|(_, one)| is_usable(one)))?;
-    Some(match own().find(|(_, other)| *other != chosen && chosen.is_ok()) {
+    // Among logins, the oldest decides.
+    let are_logins =
+        |other: &Requirement| matches!((chosen, other), (Ok(Required::Login(_)), Ok(Required::Login(_))));
+    Some(match own().find(|(_, other)| *other != chosen && chosen.is_ok() && !are_logins(other)) {
         Some((second, Ok(_))) => Err(format!(
             "HTTPRoutes {first} and {second} have different applications; give them the same annotation {ACCESS}"
         )),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinds::json::as_items;
 use kinds::names::gateway::ADOPT_HOSTS;
-use kinds::names::{ACCESS, MANAGEMENT_POLICY, PAUSED};
+use kinds::names::{ACCESS, LOGIN, MANAGEMENT_POLICY, PAUSED, PUBLIC};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
@@ -90,8 +90,10 @@ pub(super) fn inherit(route: &mut Meta, gateway: &Meta) {
     if is_frozen(|key| gateway.raw_annotation(key)) {
         route.annotations.retain(|key, _| key != PAUSED && key != MANAGEMENT_POLICY);
     }
-    // The name of an application is valid only in its own namespace.
-    for key in annotations::known().filter(|key| *key != ACCESS) {
+    // The name of an application is valid only in its own namespace, and a route's own login is no conflict with a default.
+    let has_login = route.raw_annotation(LOGIN).is_some();
+    let is_default = |key: &&str| ![ACCESS, LOGIN].contains(key) && !(has_login && *key == PUBLIC);
+    for key in annotations::known().filter(is_default) {
         // Either form on the route overrides both forms on the Gateway.
         if forms(route, key).next().is_none() {
             route
@@ -147,7 +149,7 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
             exposed.named_hosts().filter(|host| !exposed.may_keep(Some(host))).map(str::to_owned).collect();
         exposed.without_hosts(|host| refused.contains(host));
     }
-    exposed.protected(access::of_route(route, &its, topology), inputs)
+    exposed.protected(&route.metadata, access::of_route(route, &its, topology), inputs)
 }
 
 /// Controllers such as Kong read their restrictions from the annotations of an HTTPRoute too.

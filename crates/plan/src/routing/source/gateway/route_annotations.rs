@@ -15,8 +15,14 @@ use crate::routing::source::interface::Inputs;
 use crate::routing::source::{annotations, restriction};
 
 /// The annotations that work on the route of a published Gateway. Any edit of a route causes a reconcile.
-const READ_ON_ROUTES: [&str; 4] =
-    [keys::DISABLE_DNS_MANAGEMENT, names::ACCESS, names::ALLOWED_NAMESPACES, names::RECONCILE_AT];
+const READ_ON_ROUTES: [&str; 6] = [
+    keys::DISABLE_DNS_MANAGEMENT,
+    names::ACCESS,
+    names::LOGIN,
+    names::PUBLIC,
+    names::ALLOWED_NAMESPACES,
+    names::RECONCILE_AT,
+];
 
 /// The annotations of all kinds that also work on a Gateway.
 const POLICIES: [&str; 5] = [
@@ -86,8 +92,7 @@ fn warning(gateway: &Resource, written: &str, value: &str) -> Option<(String, Re
 }
 
 fn works_on_gateway(key: &str) -> bool {
-    let is_for_other_kinds = [names::PATH_MATCH, names::PUBLIC].contains(&key);
     POLICIES.contains(&key)
         || gateway::ANNOTATIONS.contains(&key)
-        || (keys::is_annotation(key) && !is_for_other_kinds)
+        || (keys::is_annotation(key) && key != names::PATH_MATCH)
 }

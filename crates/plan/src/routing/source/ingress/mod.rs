@@ -59,7 +59,8 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
     },
     inherit: |_, _| {},
     expose: |ingress, _, inputs| {
-        expose(ingress, inputs.around).protected(class::requirement(ingress, inputs.topology), inputs)
+        let requirement = class::requirement(ingress, inputs.topology);
+        expose(ingress, inputs.around).protected(&ingress.metadata, requirement, inputs)
     },
     declared_paths: declared_paths::read,
     address: status::address,

@@ -1,0 +1,193 @@
+//! Finds the routes that ask for each login or rely on it, and applies the result to a view.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kinds::Key;
+use kinds::names::PUBLIC;
+
+use super::Index;
+use super::view::{Routed, RoutingView};
+use crate::RouteKey;
+use crate::model::Projection;
+use crate::routing::model::login::{Created, LoginRequest};
+use crate::routing::model::{
+    Application, Exposed, Exposure, HoldReason, Moment, Notice, Required, RouteIdentity, RouteState, Wakes,
+};
+use crate::routing::source::access::declared;
+use crate::routing::source::gateway::ROUTES;
+
+/// What the unit `Logins` remembers.
+#[derive(Debug, Default)]
+pub(crate) struct LoginMemory {
+    /// Whether a route or an application has had a login since the start. Until then, the unit does not run.
+    pub(super) is_used: bool,
+    pub(crate) notices: BTreeMap<RouteKey, Vec<Notice>>,
+    /// Since when no route has needed each application.
+    pub(crate) unneeded_since: BTreeMap<Key, Moment>,
+    /// When each application was created or deleted, until the watch shows a change of it.
+    pub(crate) unseen_writes: BTreeMap<Key, Moment>,
+}
+
+/// The routes of one login.
+#[derive(Debug, Default)]
+pub(crate) struct LoginRoutes<'v> {
+    /// The routes with the annotation, oldest first.
+    pub(crate) asking: Vec<(&'v LoginRequest, &'v Routed)>,
+    /// The other routes of the host that its deletion would open, or that must not change.
+    pub(crate) relying: Vec<(&'v RouteIdentity, &'v Exposed)>,
+    /// The routes of the host that are public by their own word, or have another application.
+    pub(crate) others: BTreeSet<&'v RouteKey>,
+}
+
+fn requests(routed: &Routed) -> impl Iterator<Item = &LoginRequest> {
+    let all = routed.exposed.access.iter().flat_map(|access| &access.logins);
+    let hosts = routed.exposed.hosts.as_ref();
+    all.filter(move |request| hosts.is_none_or(|hosts| hosts.contains(request.application.name.as_str())))
+}
+
+impl Index {
+    /// Queues the unit `Logins`, if there may be any.
+    pub fn wake_logins(&self, wakes: &mut Wakes) {
+        if self.memory.logins.is_used {
+            wakes.push(Projection::Logins.member(Key::default()));
+        }
+    }
+
+    /// The applications that kflare has created for logins.
+    pub(crate) fn created_applications(&self) -> impl Iterator<Item = (&Key, &Application, &Created)> {
+        let all = self.watched.topology.applications.iter().flatten();
+        all.filter_map(|(key, application)| Some((key, application, application.created.as_deref()?)))
+    }
+
+    /// Returns the routes of each login that is asked for or exists, by the key of its application.
+    pub(crate) fn login_routes<'v>(&self, view: &'v RoutingView) -> BTreeMap<Key, LoginRoutes<'v>> {
+        let mut all = BTreeMap::<Key, LoginRoutes<'v>>::new();
+        for routed in &view.exposed {
+            for request in requests(routed) {
+                all.entry(request.application.clone()).or_default().asking.push((request, routed));
+            }
+        }
+        let mut by_host = BTreeMap::<&str, Vec<&Key>>::new();
+        for (key, ..) in self.created_applications() {
+            by_host.entry(&key.name).or_default().push(key);
+            all.entry(key.clone()).or_default();
+        }
+        for routed in &view.exposed {
+            for exposure in routed.exposed.named() {
+                let Some((host, keys)) = by_host.get_key_value(exposure.host.as_deref().unwrap_or_default())
+                else {
+                    continue;
+                };
+                if requests(routed).any(|request| request.application.name == *host) {
+                    continue;
+                }
+                let route = routed.exposed.claimant(host);
+                let relies = self.relies_on_login(&routed.exposed, exposure, host);
+                for key in keys {
+                    let routes = all.entry((*key).clone()).or_default();
+                    if !relies {
+                        routes.others.insert(&route.key);
+                    } else if routes.relying.last().is_none_or(|(last, _)| *last != route) {
+                        routes.relying.push((route, &routed.exposed));
+                    }
+                }
+            }
+        }
+        for routes in all.values_mut() {
+            routes.asking.sort_by_key(|(request, _)| {
+                (self.is_deleted_with_parents(&request.route.key), &request.route)
+            });
+        }
+        all
+    }
+
+    /// Whether a path that does not ask for its host's login must keep it all the same.
+    fn relies_on_login(&self, exposed: &Exposed, exposure: &Exposure, host: &str) -> bool {
+        let route = &exposed.claimant(host).key;
+        let is_frozen =
+            matches!(exposed.standing, RouteState::Held(HoldReason::Paused | HoldReason::BadAnnotation));
+        // The route's own metadata counts, because a default of its Gateway must not end its login.
+        let (false, Some(own)) = (is_frozen, self.object(route.kind, &route.key())) else { return true };
+        let has_application = exposed.access.as_ref().is_some_and(|access| access.namespace.is_some());
+        let is_bypassed = |other: &Application| {
+            other.created.is_none()
+                && other.bypass.is_some()
+                && !other.covers_url(host, "/")
+                && other.covers_below(host, &exposure.path)
+        };
+        match declared(&own) {
+            Some(requirement) => !matches!(requirement, Ok(Required::Named(_))),
+            None if has_application || own.annotation(PUBLIC) == Some("true") => false,
+            None => !self.watched.topology.applications.iter().flat_map(BTreeMap::values).any(is_bypassed),
+        }
+    }
+
+    /// Closes the routes that disagree with the oldest of their login, and keeps the check of those that have only lost the
+    /// annotation.
+    pub(super) fn apply_logins(&self, view: &mut RoutingView) {
+        if !self.memory.logins.is_used {
+            return;
+        }
+        let mut checks = BTreeMap::<RouteKey, Vec<_>>::new();
+        let applications = self.watched.topology.applications.as_ref();
+        for (key, routes) in self.login_routes(view) {
+            let oldest = routes.asking.first().map(|(request, _)| &request.admitted);
+            for (request, _) in routes.asking.iter().filter(|(request, _)| Some(&request.admitted) != oldest)
+            {
+                checks.entry(request.route.key.clone()).or_default().push((key.name.to_string(), None));
+            }
+            let Some(application) = applications.and_then(|all| all.get(&key)) else { continue };
+            // Without the check, the guard sees that deleting the application would open the route.
+            let Some(created) = application.created.as_ref().filter(|created| !created.is_deleting) else {
+                continue;
+            };
+            for (route, exposed) in routes.relying {
+                let is_checked =
+                    |path: &Exposure| path.is_protected && path.host.as_deref() == Some(&key.name);
+                if route.key.namespace == key.namespace
+                    && created.lists(&route.key)
+                    && !exposed.named().iter().any(is_checked)
+                {
+                    let check = (key.name.to_string(), application.check.clone().ok());
+                    checks.entry(exposed.route.key.clone()).or_default().push(check);
+                }
+            }
+        }
+        for routed in &mut view.exposed {
+            for (host, check) in checks.get(&routed.exposed.route.key).into_iter().flatten() {
+                let exposed = Arc::make_mut(&mut routed.exposed);
+                for exposure in exposed.exposures.iter_mut().filter(|path| path.host.as_ref() == Some(host)) {
+                    exposure.protect(check.clone());
+                }
+                exposed.access.get_or_insert_default().checks.insert(Some(host.clone()), check.clone());
+            }
+        }
+    }
+
+    /// Whether an HTTPRoute without the annotation may keep a login, so that its edits matter to a published Gateway.
+    pub(super) fn may_have_lost_login(&self, route: &Key) -> bool {
+        let has_warning = self.memory.logins.notices.contains_key(&ROUTES.key(route.clone()));
+        has_warning
+            || self.created_applications().any(|(key, _, created)| {
+                key.namespace == route.namespace && created.lists(&ROUTES.key(route.clone()))
+            })
+    }
+
+    /// The Warnings about the logins of a route.
+    pub(crate) fn login_notices(&self, route: &RouteKey) -> impl Iterator<Item = &Notice> {
+        self.memory.logins.notices.get(route).into_iter().flatten()
+    }
+
+    /// Whether a route returns 503 only until its login has been created.
+    pub(crate) fn awaits_login(&self, exposed: &Exposed) -> bool {
+        let lacks_login = exposed.access.as_ref().is_some_and(|access| {
+            access.lacks_login
+                && access
+                    .logins
+                    .iter()
+                    .any(|request| !exposed.denied_hosts.contains(request.application.name.as_str()))
+        });
+        lacks_login && !self.login_notices(&exposed.route.key).any(Notice::blocks_sync)
+    }
+}

@@ -1,0 +1,78 @@
+//! Defines what a route asks for with `kflare.dev/login`, and what routing reads of the application that results.
+
+use std::collections::BTreeSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::sync::Arc;
+
+use kinds::json::text;
+use kinds::names::{LOGIN_ROUTES, is_login};
+use kinds::{Key, Resource};
+use serde_json::Value;
+
+use super::exposure::RouteIdentity;
+use crate::RouteKey;
+
+/// The valid items of the annotation. Routes agree if theirs are equal.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Admitted {
+    /// The namespace of the route, and so of the application.
+    pub(crate) namespace: String,
+    pub(crate) addresses: BTreeSet<String>,
+    pub(crate) domains: BTreeSet<String>,
+    pub(crate) policies: BTreeSet<Key>,
+}
+
+/// A route's request for the login of one host.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LoginRequest {
+    /// The key of the application, whose name is the host.
+    pub(crate) application: Key,
+    pub(crate) route: RouteIdentity,
+    pub(crate) admitted: Arc<Admitted>,
+    /// What is wrong with the annotation, each with its fix.
+    pub(crate) mistakes: Vec<String>,
+}
+
+/// An application that kflare has created for the annotation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Created {
+    /// See [`spec_digest`].
+    pub(crate) spec: u64,
+    /// The entries of [`LOGIN_ROUTES`].
+    pub(crate) routes: BTreeSet<String>,
+    /// The message of its Ready condition, if that is false and it has no audience tag.
+    pub(crate) problem: Option<String>,
+    pub(crate) is_deleting: bool,
+}
+
+impl Created {
+    pub(crate) fn of(application: &Resource) -> Option<Self> {
+        if !is_login(&application.metadata) {
+            return None;
+        }
+        let has_failed = application.ready() == Some("False") && application.status_str("/aud").is_none();
+        let problem = application.condition().filter(|ready| has_failed && ready["message"].is_string());
+        let routes = application.annotation(LOGIN_ROUTES).into_iter().flat_map(|list| list.split(','));
+        Some(Self {
+            spec: spec_digest(&application.spec),
+            routes: routes.map(str::to_owned).collect(),
+            problem: problem.map(|ready| text(ready, "message").to_owned()),
+            is_deleting: application.is_deleting(),
+        })
+    }
+
+    /// Whether the application lists a route of its namespace.
+    pub(crate) fn lists(&self, route: &RouteKey) -> bool {
+        self.routes.contains(&route_entry(route))
+    }
+}
+
+/// The entry of a route in [`LOGIN_ROUTES`].
+pub(crate) fn route_entry(route: &RouteKey) -> String {
+    format!("{}/{}", route.kind, route.name)
+}
+
+/// Hashes the fields of a spec that the annotation decides.
+pub(crate) fn spec_digest(spec: &Value) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::default().hash_one((&spec["domain"], &spec["policies"]))
+}

@@ -1,0 +1,308 @@
+//! Plans the write for each login, and the Warnings for its routes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::Key;
+use kinds::names::routing::APPLICATION_KIND;
+use kinds::names::{ACCESS, LOGIN, LOGIN_ROUTES, PUBLIC};
+use serde_json::{Value, json};
+
+use super::new::{NewLogins, Obstacle};
+use super::{ApplicationWrite, Logins, spec};
+use crate::RouteKey;
+use crate::limits::LOGIN_WRITE_SHOWS_WITHIN;
+use crate::model::Verb;
+use crate::protective::NAMESPACE_DELETED;
+use crate::routing::index::GatewayApi;
+use crate::routing::index::logins::LoginRoutes;
+use crate::routing::index::view::{Routed, RoutingView};
+use crate::routing::model::login::{Created, LoginRequest, route_entry, spec_digest};
+use crate::routing::model::{Application, Moment, RouteState};
+use crate::routing::reconcile::UnitContext;
+use crate::routing::source::declared_hosts;
+
+pub(super) struct Planner<'a, 'c> {
+    cx: &'a UnitContext<'c>,
+    view: &'a RoutingView,
+    new: NewLogins<'a, 'c>,
+    /// The applications that have a wildcard in a host.
+    wildcards: Vec<(&'a Key, &'a Application)>,
+    logins: Logins,
+    unneeded_since: BTreeMap<Key, Moment>,
+}
+
+/// The route that decides who may enter, and all that agree with it.
+struct Agreement<'v> {
+    request: &'v LoginRequest,
+    routed: &'v Routed,
+    routes: Vec<RouteKey>,
+}
+
+impl<'a, 'c> Planner<'a, 'c> {
+    pub(super) fn new(cx: &'a UnitContext<'c>, view: &'a RoutingView) -> Self {
+        let all = cx.index.watched.topology.applications.iter().flatten();
+        let wildcards =
+            all.filter(|(_, other)| other.addresses().any(|(host, _)| host.contains('*'))).collect();
+        let (logins, unneeded_since) = (Logins::default(), BTreeMap::new());
+        Self { cx, view, new: NewLogins::new(cx, view), wildcards, logins, unneeded_since }
+    }
+
+    pub(super) fn finish(self) -> (Logins, BTreeMap<Key, Moment>) {
+        (self.logins, self.unneeded_since)
+    }
+
+    fn stays(&self, route: &RouteKey) -> bool {
+        !self.cx.index.is_deleted_with_parents(route)
+    }
+
+    pub(super) fn plan(&mut self, key: &Key, routes: &LoginRoutes<'_>) {
+        let application = self.cx.index.watched.topology.applications.as_ref().and_then(|all| all.get(key));
+        let agreement = self.agreement(key, routes);
+        match (application, application.and_then(|application| application.created.as_deref())) {
+            (Some(application), Some(created)) => {
+                self.warn_of_remaining(key, application, created, routes);
+                match agreement {
+                    _ if created.is_deleting => self.explain(key, application, agreement.as_ref()),
+                    Some(agreement) => {
+                        self.explain(key, application, Some(&agreement));
+                        self.update(key, application, created, &agreement, routes);
+                    }
+                    None => self.delete_if_unneeded(key, created, routes),
+                }
+            }
+            (Some(_), None) => {
+                let why = format!(
+                    "{APPLICATION_KIND} {key} is not one that kflare has created; name it in annotation {ACCESS} in place of {LOGIN}, or delete it"
+                );
+                self.close_all(agreement.as_ref(), &why);
+            }
+            (None, _) => agreement.iter().for_each(|agreement| self.create(key, agreement)),
+        }
+    }
+
+    /// Finds the oldest route that stays, and warns those that disagree with it.
+    fn agreement<'v>(&mut self, key: &Key, routes: &LoginRoutes<'v>) -> Option<Agreement<'v>> {
+        let staying =
+            Vec::from_iter(routes.asking.iter().filter(|(request, _)| self.stays(&request.route.key)));
+        let (request, routed) = **staying.first()?;
+        let mut agreeing = Vec::new();
+        for (other, _) in staying {
+            if other.admitted == request.admitted {
+                agreeing.push(other.route.key.clone());
+                continue;
+            }
+            let why = format!(
+                "its login is that of the older {}, which admits other people; give both the same annotation {LOGIN}",
+                request.route.key.member()
+            );
+            self.logins.close(&other.route.key, &key.name, &why);
+        }
+        Some(Agreement { request, routed, routes: agreeing })
+    }
+
+    fn close_all(&mut self, agreement: Option<&Agreement<'_>>, why: &str) {
+        let Some(Agreement { request, routed, routes }) = agreement else { return };
+        if !routed.exposed.is_paused() {
+            routes.iter().for_each(|route| self.logins.close(route, &request.application.name, why));
+        }
+    }
+
+    fn account_of(&self, routed: &Routed) -> Option<&'a str> {
+        self.cx.index.of(routed.source.as_ref()?)?.account.as_deref()
+    }
+
+    /// Whether the application has just been written, and the watch has yet to show that.
+    fn awaits_watch(&mut self, key: &Key) -> bool {
+        let until =
+            self.cx.index.memory.logins.unseen_writes.get(key).map(|sent| *sent + LOGIN_WRITE_SHOWS_WITHIN);
+        let until = until.filter(|until| self.cx.now < *until);
+        until.into_iter().for_each(|until| self.logins.recheck_at(until));
+        until.is_some()
+    }
+
+    fn create(&mut self, key: &Key, agreement: &Agreement<'_>) {
+        let Agreement { request, routed, routes } = agreement;
+        let labels = self.cx.index.watched.topology.namespaces.get(key.namespace.as_str());
+        if routed.exposed.is_paused() || labels.is_some_and(|labels| labels.contains_key(NAMESPACE_DELETED)) {
+            return;
+        }
+        let spec = spec::of(request, self.account_of(routed), self.cx);
+        if !spec.mistakes.is_empty() {
+            return spec.mistakes.iter().for_each(|mistake| self.close_all(Some(agreement), mistake));
+        }
+        match self.new.manifest(request, routed, spec.fields) {
+            Ok(_) if self.awaits_watch(key) => {}
+            Ok(mut body) => {
+                body["metadata"]["annotations"] = annotations(&routes.iter().map(route_entry).collect());
+                let write =
+                    ApplicationWrite { verb: Verb::Create, key: key.clone(), body, routes: routes.clone() };
+                self.logins.writes.push_back(write);
+            }
+            Err(Obstacle::Refused(why)) => self.close_all(Some(agreement), &why),
+            Err(Obstacle::Pending) => {}
+        }
+    }
+
+    /// Says why an application does not let its routes' visitors in.
+    fn explain(&mut self, key: &Key, application: &Application, agreement: Option<&Agreement<'_>>) {
+        let account = agreement.and_then(|agreement| self.account_of(agreement.routed));
+        if let Some(problem) = application.created.as_ref().and_then(|created| created.problem.as_ref()) {
+            self.close_all(agreement, &format!("its {APPLICATION_KIND} is not Ready: {problem}"));
+        } else if application.account.as_deref().zip(account).is_some_and(|(own, account)| own != account) {
+            let why =
+                format!("{APPLICATION_KIND} {key} is not in the tunnel's Cloudflare account; delete it");
+            self.close_all(agreement, &why);
+        }
+    }
+
+    fn update(
+        &mut self,
+        key: &Key,
+        application: &Application,
+        created: &Created,
+        agreement: &Agreement<'_>,
+        routes: &LoginRoutes<'_>,
+    ) {
+        if agreement.routed.exposed.is_paused() {
+            return;
+        }
+        let (host, spec) = (&key.name, spec::of(agreement.request, application.account.as_deref(), self.cx));
+        let effect =
+            if spec.fields["policies"] == json!([]) { "nobody can enter" } else { "the other items apply" };
+        let of_policies = &spec.mistakes[agreement.request.mistakes.len()..];
+        for (request, _) in
+            routes.asking.iter().filter(|(request, _)| agreement.routes.contains(&request.route.key))
+        {
+            for mistake in request.mistakes.iter().chain(of_policies) {
+                self.logins.advise(
+                    &request.route.key,
+                    host,
+                    format!("{mistake}; until then, {effect} at {host:?}"),
+                );
+            }
+        }
+        let covers =
+            |other: &Application| other.account == application.account && other.covers_url(host, "/");
+        if let Some((wildcard, _)) =
+            self.wildcards.iter().find(|(_, other)| application.check.is_ok() && covers(other))
+        {
+            let text = format!(
+                "{APPLICATION_KIND} {wildcard} does not apply to host {host:?}, which keeps the login of annotation {LOGIN}; \
+                 to use it there, replace that with annotation {ACCESS}"
+            );
+            agreement.routes.iter().for_each(|route| self.logins.advise(route, host, text.clone()));
+        }
+        let asking = routes.asking.iter().map(|(request, _)| &request.route.key);
+        let former = asking.chain(routes.relying.iter().map(|(route, _)| &route.key));
+        let former = former.filter(|route| route.namespace == key.namespace && created.lists(route));
+        let listed: BTreeSet<String> = agreement.routes.iter().chain(former).map(route_entry).collect();
+        if (spec_digest(&spec.fields), &listed) != (created.spec, &created.routes) {
+            let body = json!({ "metadata": { "annotations": annotations(&listed) }, "spec": spec.fields });
+            self.write(Verb::Patch, key, body, agreement.routes.clone());
+        }
+    }
+
+    /// Plans a write that fails if the application has changed since it was cached, and so may have lost its label.
+    fn write(&mut self, verb: Verb, key: &Key, mut body: Value, routes: Vec<RouteKey>) {
+        let existing = self.cx.resources.get(APPLICATION_KIND, key);
+        let Some(existing) = existing.found() else { return };
+        body["metadata"]["uid"] = json!(existing.metadata.uid);
+        body["metadata"]["resourceVersion"] = json!(existing.metadata.resource_version);
+        // An edit may remove a person, so it does not wait behind many new logins.
+        self.logins.writes.push_front(ApplicationWrite { verb, key: key.clone(), body, routes });
+    }
+
+    /// Warns the routes that are behind a login although they do not ask for it. Beside a route that does, that is expected.
+    fn warn_of_remaining(
+        &mut self,
+        key: &Key,
+        application: &Application,
+        created: &Created,
+        routes: &LoginRoutes<'_>,
+    ) {
+        for (route, exposed) in &routes.relying {
+            let is_former = route.key.namespace == key.namespace && created.lists(&route.key);
+            // A route with a mistake in its annotation has a Warning about that.
+            let has_mistake = self
+                .cx
+                .index
+                .row(route.key.kind, &route.key.key())
+                .is_none_or(|row| row.application.is_some());
+            if (is_former || routes.asking.is_empty())
+                && !has_mistake
+                && exposed.standing == RouteState::Served
+                && self.stays(&route.key)
+            {
+                let fix = format!(
+                    "set annotation {LOGIN} to keep it, or {PUBLIC} to \"true\" on each route of the host to remove it"
+                );
+                if application.check.is_ok() {
+                    let text = format!(
+                        "host {:?} still needs the login of {APPLICATION_KIND} {key}; {fix}",
+                        key.name
+                    );
+                    self.logins.advise(&route.key, &key.name, text);
+                } else if is_former && !application.is_pending && !created.is_deleting {
+                    self.logins.close(&route.key, &key.name, &format!("its login is not Ready; {fix}"));
+                }
+            }
+        }
+    }
+
+    /// Deletes an application at once if its routes have given it up, and otherwise after the grace period.
+    fn delete_if_unneeded(&mut self, key: &Key, created: &Created, routes: &LoginRoutes<'_>) {
+        let index = &*self.cx.index;
+        if routes.relying.iter().any(|(route, _)| self.stays(&route.key)) {
+            return;
+        }
+        let since = index.memory.logins.unneeded_since.get(key).copied().unwrap_or(self.cx.now);
+        self.unneeded_since.insert(key.clone(), since);
+        // A deleted route is served until its rules are removed.
+        if !routes.asking.is_empty() || !routes.relying.is_empty() {
+            return;
+        }
+        let is_given_up =
+            routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
+        let until = since + index.settings.rename_grace;
+        if self.cx.now < until && !is_given_up && !index.is_preview() {
+            self.logins.recheck_at(until);
+        } else if !self.may_be_needed(key, routes) && !self.awaits_watch(key) {
+            self.write(Verb::Delete, key, json!({}), routes.others.iter().copied().cloned().collect());
+        }
+    }
+
+    /// Whether a route or a rule that the view does not show may need the application.
+    fn may_be_needed(&self, key: &Key, routes: &LoginRoutes<'_>) -> bool {
+        let (index, host) = (&*self.cx.index, key.name.as_str());
+        if index.settings.is_partial || index.gateway_api() == GatewayApi::Hidden {
+            return true;
+        }
+        // A paused route keeps the rules of a host that it no longer names.
+        let mut tunnels =
+            index.memory.served.values().filter(|tunnel| tunnel.ours().is_some() && !tunnel.rules.is_deleted);
+        let may_keep_rule = routes.others.is_empty()
+            && tunnels.any(|tunnel| tunnel.rules.at.is_none() || tunnel.rules.kept_hosts.contains(host));
+        let is_unreadable = |routed: &Routed| {
+            routed.exposed.hosts.is_none() && routed.exposed.route.key.namespace == key.namespace
+        };
+        // Such a route names the application itself, or has lost its class.
+        let mut neighbours = index.routes().filter(|(_, route, _)| route.namespace == key.namespace);
+        let is_wanted = neighbours.any(|(from, route, row)| match row.application.as_deref() {
+            Some("") => {
+                let names_host = || declared_hosts(&row.object()).any(|name| name == host);
+                let is_in_view = || {
+                    self.view.exposed.iter().any(|routed| routed.exposed.route.key == from.key(route.clone()))
+                };
+                str::from_utf8(&row.bytes).is_ok_and(|json| json.contains(host))
+                    && names_host()
+                    && !is_in_view()
+            }
+            named => named == Some(host),
+        });
+        may_keep_rule || is_wanted || self.view.exposed.iter().any(is_unreadable)
+    }
+}
+
+fn annotations(routes: &BTreeSet<String>) -> Value {
+    json!({ LOGIN_ROUTES: Vec::from_iter(routes.iter().map(String::as_str)).join(",") })
+}

@@ -1,0 +1,158 @@
+//! Turns the items of a login annotation into the spec of its application.
+
+use kinds::json::{items, text};
+use kinds::names::LOGIN;
+use kinds::names::routing::{APPLICATION_KIND, POLICY_KIND};
+use kinds::{Key, Resource};
+use serde_json::{Value, json};
+
+use crate::model::{Lookup, MemberId, access};
+use crate::routing::model::account_kind;
+use crate::routing::model::login::LoginRequest;
+use crate::routing::reconcile::UnitContext;
+use crate::routing::source::login::mistake;
+
+/// The fields of an application that its annotation decides.
+pub(super) struct Spec {
+    pub(super) fields: Value,
+    /// What is wrong with the annotation, including the policies that cannot be used.
+    pub(super) mistakes: Vec<String>,
+}
+
+/// The policies that an application refers to.
+fn references(application: &Resource) -> impl Iterator<Item = Key> {
+    let references = items(&application.spec, "policies").iter().filter_map(|policy| policy.get("policyRef"));
+    references.map(|reference| {
+        let namespace = reference["namespace"].as_str().unwrap_or(&application.metadata.namespace);
+        Key::new(namespace, text(reference, "name"))
+    })
+}
+
+/// Builds the spec. `account` is the ID of the application's Cloudflare account, if that is known.
+pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext<'_>) -> Spec {
+    let (LoginRequest { application, admitted, .. }, mut mistakes) = (request, request.mistakes.clone());
+    let existing = if admitted.policies.is_empty() && mistakes.is_empty() {
+        Lookup::Missing
+    } else {
+        cx.resources.get(APPLICATION_KIND, application)
+    };
+    let current = Vec::from_iter(existing.found().into_iter().flat_map(references));
+    let (mut denying, mut admitting) = (Vec::new(), Vec::new());
+    for key in &admitted.policies {
+        let policy = cx.resources.get(POLICY_KIND, key);
+        let denies = policy.found().is_some_and(|policy| policy.spec["decision"] == "deny");
+        let checked = match policy.found() {
+            Some(policy) if policy.spec["decision"] == "bypass" => Err(BYPASSES.to_owned()),
+            Some(_) if current.contains(key) => Ok(()),
+            Some(policy) if !policy.is_deleting() => {
+                ensure_usable(policy, &application.namespace, account, cx)
+            }
+            // The plan was not given the cluster, which may have it.
+            None if cx.index.settings.is_partial => Ok(()),
+            _ => Err(missing(key)),
+        };
+        // A reference without an ID would hold up every other edit, such as the removal of a person.
+        let failed = policy.found().filter(|policy| {
+            let is_added = existing.found().is_some() && !current.contains(key);
+            is_added
+                && policy.ready() == Some("False")
+                && cx.resources.external_id(POLICY_KIND, key).is_none()
+        });
+        let used = match (checked, failed) {
+            (Err(problem), _) => Err(problem),
+            (Ok(()), None) => Ok(key),
+            (Ok(()), Some(policy)) => match former_name(policy, &current, cx) {
+                Some(former)
+                    if !cx.resources.is_going(&MemberId { kind: POLICY_KIND, key: former.clone() }) =>
+                {
+                    Ok(former)
+                }
+                // The deleted policy hands its object over once nothing refers to it.
+                Some(_) => Ok(key),
+                None if denies => Ok(key),
+                None => Err("is a policy that is not Ready; see its Ready condition".to_owned()),
+            },
+        };
+        match used {
+            Ok(key) if denies => denying.push(key),
+            Ok(key) => admitting.push(key),
+            Err(problem) if key.namespace == application.namespace => {
+                mistakes.push(mistake(&key.name, &problem))
+            }
+            Err(problem) => mistakes.push(mistake(&key.to_string(), &problem)),
+        }
+    }
+    // The mistake may be a slip in the name of a policy that keeps people out.
+    for key in current.iter().filter(|key| !mistakes.is_empty() && !admitted.policies.contains(*key)) {
+        if cx.resources.get(POLICY_KIND, key).found().is_some_and(|policy| policy.spec["decision"] == "deny")
+        {
+            denying.push(key);
+        }
+    }
+    for list in [&mut denying, &mut admitting] {
+        list.sort();
+        list.dedup();
+    }
+    let addresses = admitted.addresses.iter().map(|address| json!({ "email": { "email": address } }));
+    let domains = admitted.domains.iter().map(|domain| json!({ "emailDomain": { "domain": domain } }));
+    let include = Vec::from_iter(addresses.chain(domains));
+    let own =
+        (!include.is_empty()).then(|| json!({ "name": LOGIN, "decision": "allow", "include": include }));
+    let refer = |key: &Key| json!({ "policyRef": { "name": key.name, "namespace": key.namespace } });
+    // The first policy that matches decides.
+    let policies: Value =
+        denying.into_iter().map(refer).chain(own).chain(admitting.into_iter().map(refer)).collect();
+    Spec { fields: json!({ "domain": application.name, "policies": policies }), mistakes }
+}
+
+/// Returns the policy among `current` that still has the object of a renamed one.
+fn former_name<'k>(renamed: &Resource, current: &'k [Key], cx: &UnitContext<'_>) -> Option<&'k Key> {
+    let is_same =
+        |other: &Resource| ["name", "decision"].iter().all(|field| other.spec[field] == renamed.spec[field]);
+    let mut neighbours = current.iter().filter(|key| key.namespace == renamed.metadata.namespace);
+    neighbours.find(|key| cx.resources.get(POLICY_KIND, key).found().is_some_and(is_same))
+}
+
+const BYPASSES: &str = "is a policy with the decision bypass, which skips the login; remove it, and give a public path a route \
+                        and an AccessApplication of its own";
+
+fn missing(policy: &Key) -> String {
+    let hint = if policy.name.contains('.') { ", and write a mail domain with a leading @" } else { "" };
+    format!(
+        "names {POLICY_KIND} {policy}, which does not exist; create it, or write namespace/name if it is elsewhere{hint}"
+    )
+}
+
+/// Fails if the application's own reconcile would refuse a new reference to the policy.
+fn ensure_usable(
+    policy: &Resource,
+    namespace: &str,
+    account: Option<&str>,
+    cx: &UnitContext<'_>,
+) -> Result<(), String> {
+    let labels =
+        cx.index.watched.topology.namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
+    let (grants, is_tenant) =
+        (&policy.spec["allowedNamespaces"], cx.index.settings.config.trusted.is_tenant(namespace));
+    let is_open = || {
+        let own = cx.resources.get(account_kind(), &Key::new("", text(&policy.spec["accountRef"], "name")));
+        own.found().is_none_or(|own| {
+            access::lists(own, namespace, &labels) && (grants.is_null() || access::has_tenants(own))
+        })
+    };
+    let is_granted = policy.metadata.namespace == namespace
+        || access::includes(grants, namespace, &labels) == Ok(true)
+        || !is_tenant && is_open();
+    if !is_granted {
+        return Err(format!(
+            "is a policy that does not allow namespace {namespace:?}; ask its administrator to add it to spec.allowedNamespaces"
+        ));
+    }
+    match (cx.resources.account_id(POLICY_KIND, &policy.key()), account) {
+        (Ok(own), Some(account)) if own != account => {
+            Err("is a policy of another Cloudflare account than the tunnel's; name one of that account"
+                .to_owned())
+        }
+        _ => Ok(()),
+    }
+}
