@@ -96,7 +96,7 @@ func startQuickStart(t *testing.T, protocol string) string {
 	runPod(t, "shop", "--expose")
 	awaitReplicas(t, protocol)
 	kubectl(t, "rollout", "status", "--namespace", defaultNamespace, "--timeout", deadline.String(), "deployment", defaultDeployment)
-	token := logIn(t, "blog")
+	token := logIn(t, "blog.example.com")
 	await(t, "blog", "blog.example.com/", token)
 	kubectl(t, "apply", "-f", "manifests/beside-login.yaml")
 	await(t, "blog", "blog.example.com/webhook")

@@ -7,8 +7,9 @@ use_namespace() { quietly config set-context --current --namespace "$1"; }
 # The simulated edge looks for Services in the sandbox's own Kubernetes, so each command goes to both.
 in_both_clusters() {
     quietly "$@"
-    quietly --kubeconfig "$scratch/kubeconfig" "$@"
+    in_sandbox "$@"
 }
+in_sandbox() { quietly --kubeconfig "$scratch/kubeconfig" "$@"; }
 # Gives the token every permission. Each guide names those that it adds.
 widen_token() { control POST tokens --data "{\"secret\": \"$1\", \"account_id\": \"$ACCOUNT_ID\"}" >/dev/null; }
 add_record() { # ZONE NAME ADDRESS
@@ -50,13 +51,11 @@ apps_and_zone_share_a_cluster() {
 }
 
 removed_person_loses_access() {
-    local path=/spec/policies/0/include
-    quietly patch -n apps accessapplication/n8n --type json \
-        --patch "[{\"op\": \"add\", \"path\": \"$path/-\", \"value\": {\"email\": {\"email\": \"guest@example.com\"}}}]"
+    quietly annotate --overwrite -n apps ingress/n8n kflare.dev/login='you@example.com, guest@example.com'
     eventually "the guest is admitted" cloudflare_has guest@example.com
     quietly apply -n apps -f deploy/recipes/n8n.yaml
     eventually "the guest is removed" cloudflare_lacks guest@example.com
-    holds "a person who is removed from a policy loses access"
+    holds "a person who is removed from an annotation loses access"
 }
 
 wrong_values_file_is_refused() {

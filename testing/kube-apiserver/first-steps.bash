@@ -3,8 +3,8 @@
 # shellcheck disable=SC2154 # The caller sets scratch, cloudflare_url and operator.
 
 QUICK_START=docs/quick-start.md
-COMMANDS_MAX=6
-YAML_LINES_MAX=20
+COMMANDS_MAX=5
+YAML_LINES_MAX=12
 
 # What the pages take for granted: an active zone, and a token with exactly the permissions that the manual lists.
 prepare_new_user() {
@@ -34,7 +34,10 @@ use_manuals_programs() {
 
 # Variables answer the questions of `kflare init`, because there is no terminal.
 follow_with_answers() { CLOUDFLARE_API_TOKEN=$TOKEN OWNER_ID=production KFLARE_IMAGE=$REGISTRY/kflare follow "$@"; }
-run_quick_start() { with_kubelet follow_with_answers "$QUICK_START" '^# ' '^## Add a login method'; }
+run_quick_start() {
+    with_kubelet follow_with_answers "$QUICK_START" '^# ' '^## Add a login method'
+    ready accessapplication/blog.example.com
+}
 
 # Runs kflare with the ServiceAccount, variables, file and init container that the chart gives to its Pod.
 start_charts_operator() {
@@ -173,6 +176,9 @@ recipes_print_their_values() {
     for recipe in home-assistant immich n8n argocd; do quietly apply -f "deploy/recipes/$recipe.yaml"; done
     follow docs/dns.md '^## Adopt your domain' '^## '
     follow docs/recipes.md '^## Require a client' '^## '
+    ready -n monitoring accessapplication/grafana.example.com
+    ready -n argocd accessapplication/argocd.example.com
+    ready accessapplication/{photos,n8n}.example.com
     ready cloudflare -A --all
     follow docs/recipes.md '^## Copy the values' '^## '
     [ "$(grep -cE '^(TEAM=|AUD=|CF-Access-Client-(Id|Secret): )[[:alnum:]]' "$scratch/steps.log")" = 4 ] || fail "a recipe's value is missing"
@@ -237,6 +243,10 @@ guides_work_in_order() {
     eventually "cloudflared uses HTTPS" cloudflare_has https://blog.default
     follow docs/access.md '^## Require a login' '^## '
     eventually "the host refuses a request without a token" is_behind_login /
+    follow docs/access.md '^## Name a team once' '^## '
+    quietly annotate --overwrite ingress/blog kflare.dev/login=staff
+    eventually "the login has only the team" cloudflare_lacks you@example.com
+    login_moves_to_an_own_application_and_back
     follow docs/access.md '^## Keep a webhook public' '^## '
     eventually "the webhook is public" edge_answers 200 /webhook
     follow docs/ingress.md '^## Add a tunnel' '^## '

@@ -169,6 +169,7 @@ login_moves_with_its_route() {
     ready -n before accessapplications --all
     eventually "n8n is behind its login" is_behind_login / n8n
     FROM=before TO=after follow docs/operations.md '^## Move resources' '^## '
+    ! grep -q created-for "$scratch/moved.json" || fail "the move has copied the application of an annotation"
     k get -n before ingresses -o json | "$(.ci/tool jq)" '.items[] | {apiVersion, kind, spec, metadata: (.metadata | {name, annotations})}' |
         quietly create -n after -f -
     quietly delete --wait=false namespace/before

@@ -84,6 +84,29 @@ developer_publishes_a_service() {
     holds "an HTTPRoute is served, and an Ingress of another class passes without annotations or rules"
 }
 
+developer_protects_a_host() {
+    local annotation=kflare.dev/login
+    in_sandbox create namespace "$TENANT"
+    in_sandbox create service clusterip -n "$TENANT" web --tcp 80
+    route private 'private.example.com/*=web:80' "$annotation=carol@example.com"
+    eventually "the developer's host has a login" is_behind_login / private
+    as_tenant annotate --overwrite ingress/private "$annotation=dave@example.com"
+    eventually "the login has the new list" cloudflare_lacks carol@example.com
+    as_tenant annotate httproute/own "$annotation=dave@example.com"
+    eventually "the developer's HTTPRoute has a login" is_behind_login / route
+
+    route foreign 'blog.example.com/foreign*=web:80' "$annotation=mallory@example.com"
+    eventually "the host of another namespace is refused" has_warning foreign HostNotAllowed
+    is_gone -n "$TENANT" accessapplication/blog.example.com || fail "the developer has a login for another namespace's host"
+    as_tenant delete --wait=false ingress/foreign
+
+    as_tenant annotate ingress/private "$annotation-" kflare.dev/public=true
+    eventually "the host is public" edge_answers 200 / private
+    eventually "its application is deleted" is_gone -n "$TENANT" accessapplication/private.example.com
+    cloudflare_lacks mallory@example.com >/dev/null || fail "the developer has changed another login"
+    row "Choose who enters"
+}
+
 developer_only_reads_the_kinds() {
     local user
     for user in "$TENANT" lead; do
@@ -237,6 +260,23 @@ CASES
     holds "the operator writes only Opaque Secrets, and can protect a token's Secret of any type"
 }
 
+operator_writes_only_its_applications() {
+    local as=(--as "$OPERATOR" --dry-run=server) only='only AccessApplications with the label'
+    local edit='{"spec": {"sessionDuration": "1h"}}'
+    resource AccessApplication own 'accountRef: {name: main}, domain: mine.example.com' | quietly apply -f -
+    ready accessapplication/own
+    resource AccessApplication new 'accountRef: {name: main}, domain: new.example.com' | forbidden "$only" "${as[@]}" create -f -
+    # kubectl gets an object before it patches it, which the operator does not.
+    quietly create rolebinding operator --clusterrole kflare-view --user "$OPERATOR"
+    eventually "the operator may get applications" k --as "$OPERATOR" get accessapplication/own
+    forbidden "$only" "${as[@]}" patch accessapplication/own --type merge --patch "$edit"
+    forbidden "$only" "${as[@]}" label accessapplication/own kflare.dev/created-for=login
+    forbidden "$only" "${as[@]}" delete accessapplication/own
+    quietly "${as[@]}" patch accessapplication/blog.example.com --type merge --patch "$edit"
+    quietly delete --wait=false accessapplication/own rolebinding/operator
+    holds "the operator creates, edits and deletes only the applications of the annotation"
+}
+
 # connectors_have JSONPATH VALUE TUNNEL: both an existing cloudflared and that of a new Tunnel in `default` get the value.
 connectors_have() {
     resource Tunnel "$3" "accountRef: {name: main}, name: $3, cloudflared: {managed: true}" | quietly apply -f -
@@ -294,11 +334,13 @@ person_is_removed_beside_an_unreadable_token() {
 roles_hold() {
     install_for_a_developer
     developer_publishes_a_service
+    developer_protects_a_host
     developer_only_reads_the_kinds
     developer_adopts_nothing
     developer_breaks_no_tunnel
     administrator_adopts_and_grants
     operator_runs_only_cloudflared
+    operator_writes_only_its_applications
     developer_gets_no_foreign_path
     every_row_was_tried
     operator_follows_every_value

@@ -60,7 +60,7 @@ separate_tenants() {
     eventually "the tenant may write kflare's kinds" k auth can-i --as "$TENANT" -n "$TENANT" create zones.kflare.dev
     eventually "the tenant may edit its namespace" k auth can-i --as "$TENANT" -n "$TENANT" create services
     as_tenant create service clusterip web --tcp 80
-    ready accessapplication/blog
+    ready accessapplication/blog.example.com
 }
 
 tenant_publishes_its_own_service() {
