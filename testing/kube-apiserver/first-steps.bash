@@ -243,6 +243,7 @@ guides_work_in_order() {
     eventually "cloudflared uses HTTPS" cloudflare_has https://blog.default
     follow docs/access.md '^## Require a login' '^## '
     eventually "the host refuses a request without a token" is_behind_login /
+    follow "$QUICK_START" '^## Add a login method' '^## '
     follow docs/access.md '^## Name a team once' '^## '
     quietly annotate --overwrite ingress/blog kflare.dev/login=staff
     eventually "the login has only the team" cloudflare_lacks you@example.com
