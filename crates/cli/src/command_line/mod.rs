@@ -127,7 +127,7 @@ pub fn main() -> ExitCode {
             checked.map_err(Into::into).and_then(|()| plan::execute(&arguments, &calls))
         }
         Command::Check(arguments) => check::execute(&arguments, &calls),
-        Command::Status(arguments) => status::execute(&arguments),
+        Command::Status(arguments) => status::execute(&arguments, &calls),
         Command::Selftest(arguments) => selftest::execute(&arguments, &calls),
         Command::Export(arguments) => export::execute(&arguments, &calls).map(|()| ExitCode::SUCCESS),
         Command::Clusters(arguments) => clusters::execute(&arguments, &calls).map(|()| ExitCode::SUCCESS),

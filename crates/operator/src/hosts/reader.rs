@@ -76,6 +76,11 @@ impl<'c> HostReader<'c> {
         self.wanted.add_wildcards(facts);
     }
 
+    /// Also asks for the policies and groups of the logins that were made in the dashboard.
+    pub(crate) const fn add_all_policies(&mut self) {
+        self.wanted.has_all_policies = true;
+    }
+
     /// Adds the tokens that a cluster uses for its hosts. `routing` has the default tunnel's, if the cluster's routes are not loaded.
     pub(crate) async fn add_tokens(&mut self, shared: &Shared, routing: Option<&RoutingConfig>) {
         let sources = if self.wanted.is_empty() { Vec::new() } else { sources(&shared.lock(), routing) };
@@ -95,6 +100,27 @@ impl<'c> HostReader<'c> {
                 Ok((cred, token, used)) => self.add_token(cred, token, used),
                 Err(why) => self.wanted.unusable.push(format!("cannot read an account: {why}")),
             }
+        }
+    }
+
+    /// Asks for every login of the accounts, in place of the tunnels.
+    pub(crate) const fn add_all_logins(&mut self) {
+        self.wanted.has_all_logins = true;
+    }
+
+    /// Adds one token in place of those of a cluster, for each of its accounts and for `account`. It reads no Secret.
+    pub(crate) fn add_given_token(
+        &mut self,
+        shared: &Shared,
+        routing: Option<&RoutingConfig>,
+        token: &Secret,
+        account: Option<&str>,
+    ) {
+        let own = sources(&shared.lock(), routing).into_iter().flatten().map(|(_, used)| used);
+        let given =
+            account.map(|account| Credential { account: account.to_owned(), ..Credential::default() });
+        for used in own.chain(given) {
+            self.add_token(flag_token(), token.clone(), used);
         }
     }
 

@@ -10,6 +10,7 @@
 //! Only reads are sent. [`Effects::DryRun`] simulates all writes, and both API clients also reject any request other
 //! than GET. The exception is [`World::validates_rules`], which allows requests that only validate a rule.
 
+mod logins;
 pub(crate) mod observer;
 mod read_only;
 mod routing_objects;
@@ -33,6 +34,7 @@ use plan::routing::index::view::RoutingView;
 use plan::shape::Losses;
 use tokio::time::Instant;
 
+pub use self::logins::{GivenToken, read_logins};
 pub use self::read_only::Secrets;
 pub use self::routing_objects::{Extent, RoutingObjects};
 pub use self::visitors::{Ended, PredictedFacts, Visitors, read_hosts};

@@ -25,6 +25,7 @@
 //! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
 //!    [`HostChecks`], whose result returns to step 2. An [`Edit`] follows each host before and after a dry run.
 //!    [`Targets`] chooses the URLs that a real request can confirm.
+//! 5. The [`People`] of each path say whether its login admits an address. [`Logins`] asks that of all hosts.
 //!
 //! # Guarantees
 //!
@@ -35,6 +36,7 @@
 mod access;
 mod access_rules;
 mod address;
+mod admitted;
 mod aliases;
 mod balancer;
 mod causes;
@@ -55,8 +57,11 @@ mod login;
 mod login_gap;
 mod matcher;
 mod people;
+#[cfg(test)]
+mod people_tests;
 mod policies;
 mod private;
+mod reach;
 mod request;
 mod resource;
 mod result;
@@ -89,6 +94,7 @@ pub use self::health::{awaited, is_in_sync, own_health};
 pub use self::host_check::{HostChecks, shortest_pause};
 pub use self::kinds_read::is_read;
 pub use self::people::{Grant, Names, People, Verdict};
+pub use self::reach::{HostReach, Logins, PathReach, Reach};
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;

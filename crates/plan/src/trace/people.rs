@@ -115,6 +115,12 @@ impl People {
         }
     }
 
+    /// Leaves only the applications to decide.
+    pub(super) fn if_proxied(mut self) -> Self {
+        self.doubt.take_if(|doubt| *doubt == Doubt::MayBeUnproxied);
+        self
+    }
+
     fn gates(&self) -> impl Iterator<Item = &Gate> {
         self.deciding.iter().map(|deciding| &*deciding.gate)
     }

@@ -187,7 +187,7 @@ pub struct Trace {
     /// Who may enter.
     pub entry: Entry,
     /// Which people may.
-    #[serde(skip)]
+    #[serde(rename = "admits", serialize_with = "super::admitted::serialize")]
     pub people: People,
     /// What they get.
     pub outcome: Outcome,

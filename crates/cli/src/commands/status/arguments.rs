@@ -9,8 +9,8 @@ use ipnet::IpNet;
 use kinds::hooks::domain_name;
 
 use crate::cluster::installation::OperatorArguments;
-use crate::flags::OperatorFlags;
 use crate::flags::cluster::ClusterArguments;
+use crate::flags::{OperatorFlags, trimmed};
 
 /// Arguments of `kflare status`.
 #[derive(Args, Debug)]
@@ -19,6 +19,13 @@ pub struct StatusArguments {
     /// Hostname, URL or private address to trace
     #[arg(env = "KFLARE_HOST")]
     pub host: Option<String>,
+
+    /// List the hosts and paths behind a login that this email address can enter
+    ///
+    /// To see the logins that were made in the dashboard, it reads Cloudflare with CLOUDFLARE_API_TOKEN, or else with the
+    /// tokens in the cluster's Secrets.
+    #[arg(long, env = "KFLARE_USER", value_name = "ADDRESS")]
+    pub user: Option<String>,
 
     /// Output format
     #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
@@ -31,6 +38,10 @@ pub struct StatusArguments {
     /// The cluster to read.
     #[command(flatten)]
     pub cluster: ClusterArguments,
+
+    /// Base URL of the Cloudflare API, for --user
+    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
+    pub cloudflare_api_url: String,
 
     /// The operator whose resources are shown.
     #[command(flatten)]
@@ -46,8 +57,8 @@ pub enum Format {
 }
 
 const EXAMPLES: &str = "\
-Reads only the cluster, and no Secret. Exits with 2 if something is broken, and otherwise with 1 if the host is unknown,
-something could not be read, or the cluster has no kflare.
+Without --user, reads only the cluster, and no Secret, and exits with 2 if something is broken. Exits with 1 if the host is
+unknown, something could not be read, or the cluster has no kflare.
 
 Examples:
   # list the hosts, and the resources that fail
@@ -55,6 +66,9 @@ Examples:
 
   # find the first broken link on the way of a request
   kflare status https://shop.example.com/cart
+
+  # list what a person can enter
+  kflare status --user bob@example.com
 
   # follow a rollout
   kflare status --watch
@@ -88,4 +102,24 @@ impl Request {
             path: path.filter(|it| it != "/"),
         })
     }
+}
+
+/// Returns one email address in lower case. A mistake must not pass for somebody who has no access.
+pub(super) fn address(text: &str) -> anyhow::Result<String> {
+    let address = text.trim().to_lowercase();
+    let is_label = |label: &str| !label.is_empty() && label.chars().all(|c| c.is_alphanumeric() || c == '-');
+    let is_in_name = |c: char| !c.is_whitespace() && !c.is_control() && !",;:<>\"".contains(c);
+    let problem = match address.split_once('@') {
+        None => "it has no @",
+        Some((_, domain)) if domain.contains('@') => "it has more than one @",
+        Some(("", _)) => "it has no name before the @",
+        Some((name, _)) if !name.chars().all(is_in_name) => {
+            "its name has a space or a character such as < or :"
+        }
+        Some((_, domain)) if !domain.contains('.') || !domain.split('.').all(is_label) => {
+            "it has no valid domain after the @"
+        }
+        Some(_) => return Ok(address),
+    };
+    anyhow::bail!("--user must be one email address, such as bob@example.com, but {problem}")
 }

@@ -1,16 +1,20 @@
 //! The `kflare status` command: shows the resources and the way of each request, from the cluster alone.
 //!
-//! `cluster::snapshot` reads the cluster, and `plan::trace` judges it. `text` and `html` print the report.
+//! `cluster::snapshot` reads the cluster, and `plan::trace` judges it. `text` and `html` print the report. Only
+//! `user`, which answers `--user`, also reads Cloudflare.
 
 mod arguments;
 mod html;
+mod lookup;
 #[cfg(test)]
 pub(crate) mod tests;
 mod text;
+mod user;
 mod watch;
 
 use std::collections::BTreeMap;
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use anyhow::Context;
 use futures::future::LocalBoxFuture;
@@ -23,6 +27,7 @@ use plan::trace::{State, follow};
 
 pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
+use crate::cloudflare::calls::Calls;
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::flags::controllers::Controller;
 use crate::output::{Page, Progress, format, print};
@@ -31,14 +36,17 @@ use crate::trace::{self, tree};
 
 /// Reads the cluster and prints its status.
 /// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
-pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
+pub(crate) fn execute(arguments: &StatusArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);
     if arguments.watch && arguments.output != Format::Text {
         anyhow::bail!("--watch prints only text; leave out -o, or KFLARE_OUTPUT");
     }
     let request = arguments.host.as_deref().map(Request::parse).transpose()?;
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
-    let exit_code = runtime.block_on(Box::pin(show(arguments, request.as_ref())));
+    let exit_code = match &arguments.user {
+        Some(address) => runtime.block_on(Box::pin(user::show(arguments, address, request.as_ref(), calls))),
+        None => runtime.block_on(Box::pin(show(arguments, request.as_ref()))),
+    };
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
     Ok(exit_code?.into())
@@ -90,21 +98,11 @@ pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>>
 
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
     let facts = trace::declared(snapshot).into_facts();
-    let installation = &snapshot.installation;
-    let lacks_kflare = installation.deployment.is_none()
-        && !installation.is_elsewhere
-        && snapshot.missing.len() == kinds::KINDS.len()
-        && facts.names().next().is_none();
+    let lacks_kflare = lookup::lacks_kflare(snapshot, &facts);
     let (tree, hosts) = match request {
-        Some(_) if lacks_kflare => anyhow::bail!(
-            "found no operator, no CRD of kflare and no host; if this is the wrong cluster, choose another with --context"
-        ),
+        Some(_) if lacks_kflare => anyhow::bail!(lookup::NO_KFLARE),
         Some(Request { host, .. }) if !facts.knows(host) && snapshot.unread.is_empty() => {
-            let advice = kinds::spelling::nearest(host, facts.names())
-                .map_or("`kflare status` lists all hosts".to_owned(), |it| format!("did you mean {it}?"));
-            anyhow::bail!(
-                "no Ingress, route, address record, load balancer, custom domain or private route names {host}; {advice}"
-            );
+            return Err(lookup::unknown_host(host, &facts));
         }
         Some(Request { host, path }) => (Vec::new(), vec![follow(&facts, host, path.as_deref())]),
         None => (tree::of(snapshot, &facts), facts.names().map(|host| follow(&facts, host, None)).collect()),

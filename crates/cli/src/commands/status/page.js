@@ -35,7 +35,7 @@ const prose = (text) => text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? elem
 
 const badge = (access, entry) => element("span", `badge ${access}`, entry === "anybody" ? "Anybody can log in" : ACCESS[access]);
 
-function drawPath({ path, access, entry, links }, _, all) {
+function drawPath({ path, access, entry, admits, links }, _, all) {
   const first = links.find((link) => link.state === "broken");
   const box = (link) =>
     element("li", link === first ? "broken first" : link.state,
@@ -49,6 +49,7 @@ function drawPath({ path, access, entry, links }, _, all) {
   return element("section", "",
     (all.length > 1 || path !== "/") && element("h4", "", element("code", "", path), badge(access, entry)),
     element("ol", "", ...links.map(box)),
+    admits && element("p", "admits", element("b", "", "Admits"), " ", admits),
     ...links.filter(hasProblem).map(problem));
 }
 

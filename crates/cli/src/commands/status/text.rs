@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kinds::listing::abridged;
 use plan::model::message::listed;
-use plan::trace::{Health, Host, Link, State, Trace};
+use plan::trace::{Health, Host, Link, State, Step, Trace};
 
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
 use crate::trace::causes::{self, Affected, Cause};
@@ -212,6 +212,11 @@ impl Text {
                 if first_broken(trace).is_some_and(|it| std::ptr::eq(it, link)) {
                     self.0.text +=
                         &format!("      {}\n", Tone::Bad.paint("^ first broken link", self.0.colour));
+                }
+                if link.step == Step::Access
+                    && let Some(admitted) = trace.people.summary()
+                {
+                    self.0.line((Tone::Plain, "    "), "Admits     ", &admitted);
                 }
             }
         }

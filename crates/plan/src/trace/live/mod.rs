@@ -10,6 +10,7 @@
 //!
 //! What could not be read in full is unknown, and never absent. No secret and no IP address is kept.
 
+mod all_logins;
 pub(super) mod dns;
 mod fold;
 pub(super) mod login;

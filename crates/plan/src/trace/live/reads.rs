@@ -53,6 +53,10 @@ pub struct Wanted {
     pub credentials: Vec<Credential>,
     /// Why a token is missing from them.
     pub unusable: Vec<String>,
+    /// Whether to read the policies and groups of all applications, and not only of those that cover the hosts.
+    pub has_all_policies: bool,
+    /// Whether to read the logins of all hosts in their accounts, in place of the tunnels and sites.
+    pub has_all_logins: bool,
     /// Each with whether a manifest asks for its record.
     hosts: BTreeMap<Box<str>, bool>,
     /// The hosts that have a LoadBalancer.
@@ -94,7 +98,7 @@ impl Wanted {
     /// Whether there is no host and no site.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.hosts.is_empty() && self.sites.is_empty()
+        self.hosts.is_empty() && self.sites.is_empty() && !self.has_all_logins
     }
 
     /// The positions of an account's credentials. Those that the cluster uses for the same thing come first, because
@@ -150,6 +154,7 @@ impl Live {
         let unread =
             if wanted.hosts.is_empty() { Vec::new() } else { wanted.unusable.iter().map(unusable).collect() };
         let mut live = Self { unread, is_predicted, has_all_zones, ..Self::default() };
+        live.has_all_logins = wanted.has_all_logins;
         for Credential { account, accounts, .. } in &wanted.credentials {
             live.accounts.extend(accounts.iter().map(|name| (name.clone(), account.clone())));
         }
@@ -162,7 +167,13 @@ impl Live {
         let mut round = Round { live: self, wanted, reads: BTreeMap::new() };
         // Each stage waits for the earlier ones, so that no list is read for a way that turns out to end elsewhere.
         let stages = [Round::zones, Round::records, Round::ways, Round::tunnels, Round::sites, Round::logins];
-        for stage in if wanted.hosts.is_empty() { &stages[4..] } else { &stages[..] } {
+        let of_logins = [Round::zones, Round::logins, Round::records, Round::ways];
+        let stages = match wanted.hosts.is_empty() {
+            _ if wanted.has_all_logins => &of_logins[..],
+            true => &stages[4..],
+            false => &stages[..],
+        };
+        for stage in stages {
             if round.reads.is_empty() {
                 stage(&mut round);
             }
@@ -263,6 +274,9 @@ impl Round<'_> {
             for (depth, zone) in self.live.zones_of(host).into_iter().enumerate() {
                 used.entry(&zone.id).or_insert((zone, false)).1 |= *asks_for_record && depth == 0;
             }
+        }
+        for zone in self.live.zones_of_applications() {
+            used.entry(&zone.id).or_insert((zone, false));
         }
         for (zone, is_required) in used.into_values() {
             self.add_in_zone(RECORD_KIND, zone, is_required);
@@ -389,25 +403,34 @@ impl Round<'_> {
             .flatten()
             .filter(|zone| live.asked.contains_key(&Subject::list(RECORD_KIND, &zone.id)));
         let accounts = zones.map(|zone| &zone.account).chain(live.accounts_with_addresses(wanted));
-        for account in BTreeSet::from_iter(accounts.chain(managed.iter().copied())) {
+        let mut accounts = BTreeSet::from_iter(accounts.chain(managed.iter().copied()));
+        if wanted.has_all_logins {
+            accounts.extend(wanted.credentials.iter().map(|credential| &credential.account));
+        }
+        for account in accounts {
             let mut subjects = vec![(Subject::list(APPLICATION_KIND, account), "the Access applications")];
+            let mut for_others = Vec::new();
             if let Some(logins) = live.logins.get(account) {
                 self.unlisted_applications(account, logins);
-                subjects.push((
-                    Subject::one(APPLICATION_KIND, account, ORGANIZATION),
-                    "the Zero Trust organization",
-                ));
+                let organization = Subject::one(APPLICATION_KIND, account, ORGANIZATION);
                 subjects.extend(
-                    self.referenced(logins)
-                        .into_iter()
-                        .map(|(kind, what)| (Subject::list(kind, account), what)),
+                    (!wanted.has_all_logins).then_some((organization, "the Zero Trust organization")),
                 );
+                let needed = self.referenced(logins, false);
+                for (kind, what) in self.referenced(logins, wanted.has_all_logins || wanted.has_all_policies)
+                {
+                    subjects.push((Subject::list(kind, account), what));
+                    if !needed.contains_key(kind) {
+                        for_others.push(kind);
+                    }
+                }
             }
             for (subject, what) in subjects {
                 if let Some(read) = self.require(subject, has_any, (Step::Access, what.into())) {
                     // Each application in the list comes with its policies, and reports it if it cannot read the organization.
                     let is_covered = read.subject.kind == POLICY_KIND || read.subject.is_organization();
-                    read.is_optional = is_covered || !managed.contains(account);
+                    read.is_optional =
+                        is_covered || for_others.contains(&read.subject.kind) || !managed.contains(account);
                 }
             }
         }
@@ -429,12 +452,13 @@ impl Round<'_> {
         }
     }
 
-    /// Returns the kinds that the applications of the wanted hosts refer to.
-    fn referenced(&self, logins: &Logins) -> BTreeMap<&'static str, &'static str> {
+    /// Returns the kinds that the applications of the wanted hosts refer to, or those of all hosts.
+    fn referenced(&self, logins: &Logins, of_all_hosts: bool) -> BTreeMap<&'static str, &'static str> {
         let hosts = &self.wanted.hosts;
         let is_wanted = |address: &String| {
             let pattern = split(address).0;
-            hosts.contains_key(pattern)
+            of_all_hosts
+                || hosts.contains_key(pattern)
                 || Product::at(pattern).is_some()
                 || pattern.contains('*') && hosts.keys().any(|host| matches_pattern(pattern, host, '.'))
         };

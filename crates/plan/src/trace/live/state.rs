@@ -33,6 +33,8 @@ pub struct Live {
     pub(super) asked: BTreeMap<Subject, bool>,
     /// Whether a zone that is missing here is in none of the accounts.
     pub(super) has_all_zones: bool,
+    /// Whether the logins of the hosts that the cluster does not know are wanted too.
+    pub(super) has_all_logins: bool,
     /// By name.
     pub(super) zones: BTreeMap<String, Vec<Zone>>,
     /// Each of these two is by the ID of a zone.
@@ -418,7 +420,7 @@ impl Live {
             }
             // A token for Access alone sees no zone.
             None if self.zones.is_empty() && self.logins.len() == 1 => self.logins.values().next()?,
-            None => return None,
+            None => self.logins_naming(host)?,
         };
         let all = [host, ANY].into_iter().filter_map(|name| logins.by_host.get(name)).flatten();
         let addresses = all.filter_map(|JudgedAddress { text, application, overrides }| {

@@ -20,6 +20,7 @@ mod stories;
 mod strangers;
 mod tenants;
 mod unread;
+mod users;
 mod verdicts;
 mod visitors;
 
