@@ -14,6 +14,7 @@ mod host_check;
 mod ingresses;
 mod large_ingress;
 mod latency;
+mod logins;
 mod many_paths;
 mod margin;
 mod namespaces;
@@ -272,6 +273,10 @@ async fn many_hosts(
     if order.wants(&[many_paths::NAME]) {
         tell("running plan, check and the host check with many paths of one host".to_owned());
         table.rows.extend(many_paths::measure().await?);
+    }
+    if order.wants(&[logins::NAME]) {
+        tell("comparing the login annotation with applications written by hand".to_owned());
+        table.rows.push(logins::measure(order.sizes.iter().copied().max().unwrap_or(usize::MAX)).await?);
     }
     if order.wants(&[host_check::MEMORY]) {
         tell("measuring the memory of the host check".to_owned());

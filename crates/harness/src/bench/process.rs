@@ -11,6 +11,7 @@ use super::counts::Counts;
 use super::environment::Environment;
 use crate::e2e::{Process, ProcessOptions};
 use crate::usage::{self, Usage};
+use crate::world::DefaultTunnelFlags;
 
 /// Between two looks while a process is at work; short against every target.
 const LOOK: Duration = Duration::from_millis(5);
@@ -46,24 +47,33 @@ pub(super) enum Done {
 impl Running {
     /// Starts one and waits until it leads.
     pub(super) async fn start(place: &Environment, drift: Option<Duration>) -> Result<Self, BenchError> {
-        Self::with(place, drift, false).await
+        Self::with(place, drift, None).await
     }
 
     /// The same with one that serves Ingresses.
     pub(super) async fn serving(place: &Environment, drift: Option<Duration>) -> Result<Self, BenchError> {
-        Self::with(place, drift, true).await
+        Self::with(place, drift, Some(DefaultTunnelFlags::Token)).await
     }
 
-    async fn with(place: &Environment, drift: Option<Duration>, ingress: bool) -> Result<Self, BenchError> {
+    /// The same with a default tunnel whose token is that of a CloudflareAccount.
+    pub(super) async fn serving_with_account(place: &Environment) -> Result<Self, BenchError> {
+        Self::with(place, None, Some(DefaultTunnelFlags::Account)).await
+    }
+
+    async fn with(
+        place: &Environment,
+        drift: Option<Duration>,
+        ingress: Option<DefaultTunnelFlags>,
+    ) -> Result<Self, BenchError> {
         let since = Instant::now();
         let orders = ProcessOptions {
-            gateway: ingress,
+            gateway: ingress.is_some(),
             kubeconfig: place.kubeconfig(),
             cloudflare: place.cloudflare_url(),
             factor: 1.0,
             drift,
             retain: false,
-            ingress: ingress.then(crate::world::DefaultTunnelFlags::default),
+            ingress,
             connector: false,
             owned: false,
             hosts: Default::default(),

@@ -53,6 +53,7 @@ pub const ROWS: &[&str] = &[
     "export",
     "drift-access",
     "access-new",
+    "logins",
     "rules-create",
     "rules-idle",
     "rules-move",
