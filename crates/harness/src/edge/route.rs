@@ -15,6 +15,7 @@ use super::addresses::GivenAddress;
 use super::balancer::Choice;
 use super::dns::Chain;
 use super::origin::{Missing, ServicePort, Target};
+use super::people::Door;
 use super::request::{BadRequest, EdgeRequest};
 use super::{balancer, dns, product};
 
@@ -183,6 +184,12 @@ impl Route {
     /// Who may enter.
     pub(crate) fn entry(&self) -> Entry {
         self.login.as_ref().map_or(Entry::Public, |login| login.entry)
+    }
+
+    /// The policies of the application that decides the request, unless it needs no login.
+    pub(crate) fn door(&self, cloudflare: &Cloudflare) -> Option<Door> {
+        let login = self.login.as_ref().filter(|login| login.entry != Entry::Public)?;
+        Door::of(cloudflare, &login.id)
     }
 
     /// What a visitor gets who may log in.

@@ -67,6 +67,7 @@ excuses! {
     // The host check or the edge cannot tell.
     UnreadHosts: "a zone, record or tunnel changed in Cloudflare while the token's Secret was unusable",
     PausedAccount: "a zone, record or tunnel changed in Cloudflare while a paused account hid that its Secret was unusable",
+    OtherLogin: "a standby did not know who may enter, because the cluster that writes the login had other policies for it",
     TwinZone: "the account had two zones of one name, which Cloudflare does not allow",
     UnseenLogin: "a plan changed who may enter a host that has no record, so the edge could not confirm it",
     DroppedRule: "a plan called a path new that had answered 500 beside a Warning about a dropped rule",

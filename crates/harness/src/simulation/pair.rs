@@ -7,9 +7,10 @@ use kinds::names;
 use sandbox::kubernetes::Status;
 use serde_json::json;
 
-use super::checker::{self, failover};
+use super::checker::{self, failover, logins};
 use super::excuses::Excuse;
 use super::idle::CALM;
+use super::logins::delete_routes;
 use super::object::text;
 use super::phases::{delete_all, hanging, patch_all};
 use super::problems::Problems;
@@ -44,6 +45,9 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
     }
     problems.other.extend(failover::left_on_standby(world));
     problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
+    if world.clusters().any(logins::were_asked_for) {
+        problems.append(Box::pin(judge_logins(world, &clusters)).await?);
+    }
 
     for cluster in &clusters {
         world.enter(cluster)?;
@@ -57,6 +61,27 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
     problems.other.extend(left_behind(world));
     problems.safety.extend(failover::harmful_moves(world));
     problems.append(checker::broken_promises(world));
+    Ok(problems)
+}
+
+/// Judges the logins of `kflare.dev/login`, and then deletes the routes of one cluster after the other.
+async fn judge_logins(world: &mut World, clusters: &[ClusterSpec]) -> Result<Problems, Status> {
+    let mut problems = Problems::default();
+    // Otherwise the login in Cloudflare is that of one cluster, and differs from the other's annotation.
+    if failover::have_same_manifests(world) {
+        for cluster in world.clusters() {
+            problems.append(logins::excessive(cluster));
+            problems.other.extend(logins::locked_out(cluster));
+        }
+    }
+    for cluster in clusters {
+        world.enter(cluster)?;
+        delete_routes(world);
+        world.advance(RENEWAL).await;
+    }
+    world.advance(RENEWAL).await;
+    problems.other.extend(logins::left_behind(world));
+    problems.append(checker::wrongful_logins(world));
     Ok(problems)
 }
 

@@ -146,7 +146,7 @@ fn restless(world: &World, (settled, silence): (Settled, IdleCheck), when: &str)
 }
 
 /// Puts right what people left broken in Kubernetes.
-fn mend(world: &World) {
+pub(super) fn mend(world: &World) {
     // Secrets that no account needs do no harm, and an account that is gone needs no patch.
     let _ = world.kubernetes.apply(secret_manifest(SECRET_NAME, &[(TOKEN_KEY, TOKEN)]));
     let _ = world.kubernetes.apply(secret_manifest("second-token", &[("token", SECOND_TOKEN)]));

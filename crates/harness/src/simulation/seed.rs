@@ -7,11 +7,11 @@ use super::checker::visitors::{Expects, Planner, misjudged_edit, run_watched};
 use super::excuses::{self, Excuse};
 use super::generate::{
     FIRST_CHARTS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED,
-    FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw, with_values,
+    FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, LoginSort, draw, with_values,
 };
 use super::phases::{end_phase, granted_phase, moved_phase, published_phase, quiet_phase};
 use super::problems::Problems;
-use super::{checker, log_watch, mixed, pair, replacement, shrink};
+use super::{checker, log_watch, logins, mixed, pair, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
 
@@ -116,7 +116,7 @@ fn attempt_planning<R>(
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
-        if drawn.seed >= FIRST_CHARTS_SEED {
+        if drawn.seed >= FIRST_CHARTS_SEED && LoginSort::of(drawn.seed) != Some(LoginSort::Pair) {
             problems = Box::pin(judge_one_cluster(world, drawn, planner)).await;
         } else if drawn.seed >= FIRST_PAIR_SEED {
             problems = Box::pin(pair::run(world)).await.map_err(|status| Problems::other(status.message))?;
@@ -150,10 +150,17 @@ fn attempt_planning<R>(
 
 async fn judge_one_cluster(world: &mut World, drawn: &GeneratedWorld, planner: Option<Planner>) -> Problems {
     let mut problems = quiet_phase(world, drawn.is_repaired).await;
+    let login_sort = LoginSort::of(drawn.seed);
+    if let Some(sort) = login_sort {
+        problems.append(Box::pin(logins::judged(world, sort)).await);
+    }
     if problems.is_empty()
         && let Some(planner) = planner
     {
         problems.other.extend(Box::pin(misjudged_edit(world, drawn.seed, planner)).await);
+    }
+    if problems.is_empty() && login_sort.is_some() {
+        problems = Box::pin(logins::pruned(world)).await;
     }
     if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
         problems = end_phase(world).await;

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::super::object::{annotation, items, text};
 use super::access_model::{Name, Route, access_keys, includes, routes};
+use super::login_model;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::History;
 use crate::world::World;
@@ -243,6 +244,11 @@ pub(super) fn logins(world: &World, present: &[Route<'_>], owner: Name<'_>, host
     let is_disputed = reached.iter().any(disagrees);
     logins.extend(logins.is_empty().then(|| if is_required { CLOSED } else { PUBLIC }.to_owned()));
     logins.extend(is_disputed.then(|| CLOSED.to_owned()));
+    // Which routes the application of `kflare.dev/login` must serve, and for whom, is judged in `logins`.
+    for application in login_model::applications(world).iter().filter(|found| found["spec"]["domain"] == host)
+    {
+        logins.extend(token_check(world, application, host).into_iter().chain([CLOSED.to_owned()]));
+    }
     logins
 }
 
@@ -257,13 +263,17 @@ pub(super) fn home<'f>(present: &[Route<'f>], owner: Name<'f>, host: &str) -> &'
 fn login(world: &World, object: &Value, host: &str) -> Option<String> {
     let namespace = Some(text(object, "/metadata/namespace"));
     let resource = world.kubernetes.get("AccessApplication", namespace, annotation(object, ACCESS))?;
+    token_check(world, &resource, host)
+}
+
+fn token_check(world: &World, resource: &Value, host: &str) -> Option<String> {
     // A renamed application has no object until its predecessor, which has the same spec, is deleted.
     let is_twin = |other: &&Value| {
         (&other["kind"], &other["metadata"]["namespace"], &other["spec"])
             == (&resource["kind"], &resource["metadata"]["namespace"], &resource["spec"])
     };
     let all = world.resources();
-    let ids = [&resource].into_iter().chain(all.iter().map(|(_, other)| other).filter(is_twin));
+    let ids = [resource].into_iter().chain(all.iter().map(|(_, other)| other).filter(is_twin));
     let id = ids
         .map(|holder| text(holder, "/status/cloudflareMetadata/applicationID"))
         .find(|id| !id.is_empty())?;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use kinds::cloudflared::PathExpression;
-use kinds::names::{ACCESS, gateway, ingress};
+use kinds::names::{ACCESS, LOGIN, gateway, ingress};
 use sandbox::kubernetes::Author;
 use serde_json::Value;
 
@@ -32,8 +32,9 @@ pub(super) fn access_keys(object: &Value) -> impl Iterator<Item = &String> {
         ["annotations", "labels"].into_iter().filter_map(|field| object["metadata"][field].as_object());
     fields.flatten().filter_map(|(key, value)| {
         let lower = key.to_lowercase();
-        let is_meant = lower.contains("flare") && ["acces", "acess"].iter().any(|word| lower.contains(word));
-        (is_meant && (key == ACCESS || value != "false")).then_some(key)
+        let is_meant = lower.contains("flare")
+            && ["acces", "acess", "/login", "/logn"].iter().any(|word| lower.contains(word));
+        (is_meant && (key == ACCESS || key == LOGIN || value != "false")).then_some(key)
     })
 }
 
@@ -185,7 +186,12 @@ impl<'f> Cluster<'f> {
         let class = ["IngressClass", "", legacy.unwrap_or(text(one, "/spec/ingressClassName"))];
         let parameters = match self.objects.get(&class) {
             _ if legacy.is_some() => &Value::Null,
-            Some(class) if class["spec"]["controller"] == ingress::CONTROLLER => &class["spec"]["parameters"],
+            Some(class)
+                if [ingress::CONTROLLER, ingress::CONTROLLER_ALIAS]
+                    .contains(&text(class, "/spec/controller")) =>
+            {
+                &class["spec"]["parameters"]
+            }
             _ => return Vec::new(),
         };
         let base = self.base(one, vec![name_of(one), class], parameters);

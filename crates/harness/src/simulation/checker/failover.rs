@@ -163,7 +163,7 @@ pub(in crate::simulation) fn left_on_standby(world: &World) -> Vec<String> {
     let [standby, primary] = clusters[..] else { return Vec::new() };
     // A forgotten cluster gives up its priority.
     let is_ranked = priority(standby) < priority(primary) && world.forgotten.is_empty();
-    if !is_ranked || manifests(standby) != manifests(primary) {
+    if !is_ranked || !have_same_manifests(world) {
         return Vec::new();
     }
     let (facts, now, live) = (History::of(world), world.clock.now(), world.cloudflare.objects());
@@ -185,13 +185,19 @@ fn serves_some(host: &str, answers: &[Answer]) -> bool {
     host.is_empty() || answers.iter().any(|answer| matches!(answer, Answer::Public | Answer::Login))
 }
 
+/// Whether the last commit has reached every cluster.
+pub(in crate::simulation) fn have_same_manifests(world: &World) -> bool {
+    world.clusters().all(|cluster| manifests(cluster) == manifests(world))
+}
+
 /// Returns what a commit decides about a cluster's routes, Services and resources that point at a tunnel.
 fn manifests(cluster: &World) -> Vec<Value> {
     let kinds =
         ["Ingress", "Service", "TunnelConfiguration", "DNSRecord", "TunnelRoute", "TunnelHostnameRoute"];
     let objects = kinds.into_iter().flat_map(|kind| cluster.kubernetes.list(kind));
     let declared = |object: Value| {
-        let annotations = [names::ACCESS, names::ADOPTION_POLICY].map(|key| annotation(&object, key));
+        let annotations = [names::ACCESS, names::LOGIN, names::PUBLIC, names::ADOPTION_POLICY]
+            .map(|key| annotation(&object, key));
         json!([object["kind"], object["metadata"]["name"], annotations, object["spec"]])
     };
     objects.filter(|object| !is_going(object)).map(declared).collect()

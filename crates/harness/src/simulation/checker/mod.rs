@@ -17,6 +17,9 @@ mod ingress;
 mod ingress_model;
 mod known_limits;
 mod leaks;
+mod login_model;
+mod login_writes;
+pub(super) mod logins;
 mod mail;
 mod nginx_model;
 mod oracle;
@@ -39,6 +42,8 @@ pub mod visitors;
 mod deletion_tests;
 #[cfg(test)]
 mod exemption_tests;
+#[cfg(test)]
+mod login_tests;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
@@ -156,8 +161,19 @@ pub(super) fn drawn_promises(world: &World) -> Problems {
         other.extend(ownership::surplus(facts));
         other.extend(status::changed_while_paused(facts));
         other.extend(backoff::repeated_writes(world, facts));
-        Problems { safety, other }
+        let mut problems = Problems { safety, other };
+        problems.append(login_writes::wrongful(world, facts));
+        problems
     })
+}
+
+/// The applications of `kflare.dev/login` that came or went when they must not. [`drawn_promises`] includes them.
+pub(super) fn wrongful_logins(world: &World) -> Problems {
+    let mut problems = Problems::default();
+    for (cluster, facts) in History::of_each_cluster(world) {
+        problems.append(login_writes::wrongful(cluster, &facts));
+    }
+    problems
 }
 
 /// What Ingresses were promised and do not have, once all is quiet and was looked at.

@@ -28,7 +28,8 @@ pub(in crate::simulation) const NOT_TAKEN: &str = "the tunnel is nobody's, and n
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
 pub(super) fn broken(world: &World, facts: &History) -> Problems {
-    if world.options().ingress.is_none() {
+    // The model of routes lets every namespace have every host.
+    if world.options().ingress.is_none() || world.options().has_host_owners() {
         return Problems::default();
     }
     let traffic = Traffic::of(world, facts, TUNNEL);

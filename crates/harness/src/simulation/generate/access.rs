@@ -15,7 +15,7 @@ pub const FIRST_ACCESS_SEED: u64 = 1_000_000_000_000;
 /// The faults, crashes and waits of a scenario, and the most changes to its protection.
 const EVENTS: usize = 6;
 const DOMAIN: &str = "example.com";
-const MISSPELLED: &str = "kflare.dev/acess";
+pub(super) const MISSPELLED: &str = "kflare.dev/acess";
 /// Merges the hosts of the other generators, so that public and protected routes meet more often.
 const MERGED_HOSTS: [(&str, &str); 4] =
     [("\"h2.", "\"h0."), ("\"h3.", "\"w.h0."), ("\"h4.", "\"w.h0."), ("\"h5.", "\"h0.")];

@@ -11,6 +11,7 @@ mod gateway;
 mod grants;
 mod ingress;
 pub(super) mod last_edit;
+mod logins;
 mod mail;
 mod mixed;
 mod moves;
@@ -31,6 +32,8 @@ pub use self::charts::FIRST_CHARTS_SEED;
 pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
 pub use self::grants::FIRST_GRANTS_SEED;
+pub use self::logins::FIRST_LOGIN_SEED;
+pub(super) use self::logins::LoginSort;
 pub use self::mixed::FIRST_MIXED_SEED;
 pub use self::moves::FIRST_MOVES_SEED;
 use self::objects::{Account, Record, Zone};
@@ -66,7 +69,7 @@ pub struct GeneratedWorld {
 }
 
 impl GeneratedWorld {
-    /// Whether it is one of the small scenarios about protected routes or about charts.
+    /// Whether it is one of the small scenarios about protected routes, charts or logins.
     pub(super) fn is_small(&self) -> bool {
         (FIRST_ACCESS_SEED..FIRST_CLUSTERS_SEED).contains(&self.seed) || self.seed >= FIRST_CHARTS_SEED
     }
@@ -86,6 +89,9 @@ impl GeneratedWorld {
 /// Draws a world, without the values of `kflare init` that a run adds to half of them.
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
+    if let Some(sort) = LoginSort::of(seed) {
+        return sort.draw(seed);
+    }
     match seed {
         FIRST_CHARTS_SEED.. => charts::draw(seed),
         FIRST_PAIR_SEED.. => pair::draw(seed),

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use kinds::names::{ACCESS, ADOPTION_POLICY, API_VERSION};
+use kinds::names::{ACCESS, ADOPTION_POLICY, API_VERSION, LOGIN, PUBLIC};
 use serde_json::{Value, json};
 
 use super::objects::apply;
@@ -44,6 +44,16 @@ enum Part {
     Network,
     Hostname,
     Adoption,
+    /// The login of `web` comes from `kflare.dev/login`, and has no AccessApplication in Git. No commit changes this.
+    Annotation,
+    /// That annotation names one more person.
+    Guest,
+    /// The Ingress of `/` has that annotation too.
+    RootLogin,
+    /// The Ingress of `/admin` has another name.
+    Renamed,
+    /// The Ingresses without a login say that they are public.
+    Public,
 }
 
 /// Each part, and in how many of 100 scenarios the first commit has it.
@@ -65,6 +75,19 @@ const PARTS: [(Part, usize); 15] = [
     (Part::Adoption, 0),
 ];
 
+/// The further parts of a scenario with [`Part::Annotation`]. Its logins change more often.
+const ANNOTATION_PARTS: [(Part, usize); 9] = [
+    (Part::Admin, 90),
+    (Part::Login, 80),
+    (Part::Login, 0),
+    (Part::Guest, 30),
+    (Part::Guest, 0),
+    (Part::RootLogin, 40),
+    (Part::Renamed, 0),
+    (Part::Renamed, 0),
+    (Part::Public, 15),
+];
+
 struct Cluster {
     name: &'static str,
     /// The name of its default tunnel.
@@ -77,20 +100,35 @@ struct Cluster {
 
 struct Pair {
     random: Random,
+    /// What commits choose from.
+    parts: Vec<(Part, usize)>,
     git: Vec<Part>,
     clusters: Vec<Cluster>,
     lines: Vec<String>,
 }
 
 pub(super) fn draw(seed: u64) -> GeneratedWorld {
+    draw_with(seed, PARTS.to_vec(), Vec::new(), "on")
+}
+
+/// Draws a pair whose routes have `kflare.dev/login`, which needs a CloudflareAccount.
+pub(super) fn draw_annotated(seed: u64) -> GeneratedWorld {
+    draw_with(seed, [&PARTS[..], &ANNOTATION_PARTS].concat(), vec![Part::Annotation], "account")
+}
+
+fn draw_with(seed: u64, parts: Vec<(Part, usize)>, mut git: Vec<Part>, ingress: &str) -> GeneratedWorld {
     let mut random = Random::new(seed);
     let latency = if seed % SLOW_EVERY == 1 { " latency=500ms" } else { "" };
     let world = format!(
-        "world owner=prod registry=example.com drift=1h grace=30s ingress=on priority=1 failover=on{latency}"
+        "world owner=prod registry=example.com drift=1h grace=30s ingress={ingress} priority=1 failover=on{latency}"
     );
-    let git = PARTS.iter().filter(|(_, chance)| random.chance(*chance)).map(|(part, _)| *part).collect();
+    for (part, chance) in &parts {
+        if random.chance(*chance) && !git.contains(part) {
+            git.push(*part);
+        }
+    }
     let lines = vec!["cf create zone example.com status=active".to_owned()];
-    let mut pair = Pair { random, git, clusters: Vec::new(), lines };
+    let mut pair = Pair { random, parts, git, clusters: Vec::new(), lines };
     pair.install(FIRST_CLUSTER, "edge");
     pair.lines.push(format!("cluster {SECOND_CLUSTER} tunnel={SECOND_CLUSTER} priority=0"));
     pair.install(SECOND_CLUSTER, SECOND_CLUSTER);
@@ -108,7 +146,7 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
 
 impl Pair {
     fn install(&mut self, name: &'static str, tunnel: &'static str) {
-        self.lines.extend(surroundings(name));
+        self.lines.extend(surroundings(name, &self.git));
         self.clusters.push(Cluster {
             name,
             tunnel,
@@ -159,7 +197,7 @@ impl Pair {
 
     fn commit(&mut self) {
         for _ in 0..=self.random.below(2) {
-            let (part, _) = PARTS[self.random.below(PARTS.len())];
+            let (part, _) = self.parts[self.random.below(self.parts.len())];
             match self.git.iter().position(|other| *other == part) {
                 Some(position) => drop(self.git.swap_remove(position)),
                 None => self.git.push(part),
@@ -216,7 +254,7 @@ fn service(name: &str) -> String {
 }
 
 /// What a cluster always has.
-fn surroundings(cluster: &str) -> Vec<String> {
+fn surroundings(cluster: &str, git: &[Part]) -> Vec<String> {
     let account = named("main");
     let adopted = json!({ "name": "z", "annotations": { ADOPTION_POLICY: "adopt" } });
     let staff = json!([{ "emailDomain": { "domain": "example.com" } }]);
@@ -227,7 +265,7 @@ fn surroundings(cluster: &str) -> Vec<String> {
         apply(API_VERSION, "AccessApplication", &named(name), &spec)
     };
     let tunnel = json!({ "accountRef": account, "name": format!("{cluster}-own") });
-    vec![
+    let mut lines = vec![
         apply(API_VERSION, "Zone", &adopted, &json!({ "accountRef": account, "name": "example.com" })),
         apply(API_VERSION, "AccessPolicy", &named("staff"), &policy),
         application("web"),
@@ -241,14 +279,37 @@ fn surroundings(cluster: &str) -> Vec<String> {
         ),
         service("app"),
         "advance 10s".to_owned(),
-    ]
+    ];
+    if git.contains(&Part::Annotation) {
+        lines.retain(|line| *line != application("web"));
+    }
+    lines
+}
+
+/// The annotation with which the Ingress of a part asks for a login, or says that it has none.
+fn login(git: &[Part], ingress: Part) -> Option<(&'static str, &'static str)> {
+    let has = |part| git.contains(&part);
+    let is_protected = match ingress {
+        Part::Admin => has(Part::Login) || has(Part::MisspelledLogin),
+        Part::Root => has(Part::RootLogin),
+        _ => false,
+    };
+    if !is_protected {
+        return has(Part::Public).then_some((PUBLIC, "true"));
+    }
+    Some(match (has(Part::Annotation), has(Part::MisspelledLogin), has(Part::Guest)) {
+        (false, false, _) => (ACCESS, "web"),
+        (false, true, _) => (ACCESS, "wbe"),
+        (true, true, _) => (LOGIN, "ann@example.org, stuff"),
+        (true, false, false) => (LOGIN, "ann@example.org, staff"),
+        (true, false, true) => (LOGIN, "ann@example.org, guest@example.org, staff"),
+    })
 }
 
 /// Returns the command that applies each object of a commit, by its kind and name.
 fn manifests(git: &[Part]) -> BTreeMap<String, String> {
     let has = |part| git.contains(&part);
-    let metadata = |name: &str, has_login: bool| {
-        let login = has_login.then_some((ACCESS, if has(Part::MisspelledLogin) { "wbe" } else { "web" }));
+    let metadata = |name: &str, login: Option<(&str, &str)>| {
         let annotations =
             login.into_iter().chain(has(Part::Adoption).then_some((ADOPTION_POLICY, "adopt-or-create")));
         json!({ "name": name, "annotations": BTreeMap::from_iter(annotations) })
@@ -256,7 +317,7 @@ fn manifests(git: &[Part]) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
     for (part, name, path, backend) in [
         (Part::Root, "root", "/", "root"),
-        (Part::Admin, "admin", "/admin", "root"),
+        (Part::Admin, if has(Part::Renamed) { "console" } else { "admin" }, "/admin", "root"),
         (Part::Ping, "ping", "/admin/ping", "root"),
         (Part::Reports, "reports", "/reports", "reports"),
     ] {
@@ -264,12 +325,7 @@ fn manifests(git: &[Part]) -> BTreeMap<String, String> {
         let paths = json!([{ "path": path, "pathType": "Prefix", "backend": backend }]);
         let rules = json!([{ "host": "web.example.com", "http": { "paths": paths } }]);
         let spec = json!({ "ingressClassName": "tunnel", "rules": rules });
-        let line = apply(
-            "networking.k8s.io/v1",
-            "Ingress",
-            &metadata(name, part == Part::Admin && (has(Part::Login) || has(Part::MisspelledLogin))),
-            &spec,
-        );
+        let line = apply("networking.k8s.io/v1", "Ingress", &metadata(name, login(git, part)), &spec);
         all.extend(has(part).then(|| (format!("ingress/{name}"), line)));
     }
     for (part, name) in [(Part::RootService, "root"), (Part::ReportsService, "reports")] {
@@ -286,7 +342,7 @@ fn manifests(git: &[Part]) -> BTreeMap<String, String> {
         (has(Part::Hostname), "TunnelHostnameRoute", json!({ "hostname": "wiki.internal" })),
     ] {
         spec["tunnelRef"] = named("own");
-        let line = apply(API_VERSION, kind, &metadata("app", false), &spec);
+        let line = apply(API_VERSION, kind, &metadata("app", None), &spec);
         all.extend(is_wanted.then(|| (format!("{}/app", kind.to_lowercase()), line)));
     }
     all

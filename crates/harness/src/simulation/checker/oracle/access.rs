@@ -7,6 +7,8 @@ use serde_json::{Value, json};
 use super::model::{Draw, Field, Model, same, same_set};
 use super::{INPUT_NAME, Subject};
 use crate::simulation::checker::account::decoded;
+use crate::simulation::checker::ingress_model::hosts;
+use crate::simulation::checker::login_model::is_login;
 use crate::simulation::history::named_ids;
 use crate::simulation::object::{annotation, is_ready, items, key, path, text};
 use crate::world::credentials;
@@ -164,25 +166,38 @@ fn id_of(subject: &Subject<'_>, kind: &str, reference: &Value) -> Result<Value, 
 }
 
 fn rules_match(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
-    let plain = plain_rules();
-    let sent = |it: &Value| match REFERRING.into_iter().find(|(_, [rule, _], _)| it[*rule].is_object()) {
-        Some((kind, [rule, field], [name, id])) => {
-            Ok(json!({ name: { id: id_of(subject, kind, &it[rule][field])? } }))
-        }
-        None => Ok(items(&plain, "").iter().find(|pair| pair[0] == *it).map_or(it, |pair| &pair[1]).clone()),
-    };
+    same_rules(subject, &subject.object["spec"], live)
+}
+
+/// Compares the rules of a group or a policy with those in Cloudflare.
+fn same_rules(subject: &Subject<'_>, spec: &Value, live: &Value) -> Result<(), String> {
     LISTS.into_iter().try_for_each(|list| {
         let wanted: Result<Vec<_>, String> =
-            items(&subject.object["spec"][list], "").iter().map(sent).collect();
+            items(&spec[list], "").iter().map(|rule| sent(subject, rule)).collect();
         same_set(list, items(&live[list], ""), &wanted?)
     })
+}
+
+/// A rule of a spec, as Cloudflare must have it.
+fn sent(subject: &Subject<'_>, rule: &Value) -> Result<Value, String> {
+    if let Some((kind, [selector, field], [name, id])) =
+        REFERRING.into_iter().find(|(_, [selector, _], _)| rule[*selector].is_object())
+    {
+        return Ok(json!({ name: { id: id_of(subject, kind, &rule[selector][field])? } }));
+    }
+    if let Some(domain) = rule.get("emailDomain") {
+        return Ok(json!({ "email_domain": domain }));
+    }
+    Ok(items(&plain_rules(), "").iter().find(|pair| pair[0] == *rule).map_or(rule, |pair| &pair[1]).clone())
 }
 
 fn explains_reference(subject: &Subject<'_>, reason: &str) -> bool {
     let (namespace, name) = key(subject.object);
     let refers = |other: &Value| {
-        key(other).0 == namespace
-            && references(other).iter().any(|(kind, it)| *kind == subject.kind && it["name"] == name)
+        references(other).iter().any(|(kind, reference)| {
+            let home = reference["namespace"].as_str().unwrap_or(text(other, "/metadata/namespace"));
+            *kind == subject.kind && reference["name"] == name && home == namespace
+        })
     };
     let fails = |(kind, reference): (&str, &Value)| match id_of(subject, kind, reference) {
         Err(cause) => cause == reason,
@@ -222,9 +237,14 @@ fn application_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String
     same_set("destinations", items(live, "/destinations"), &public)?;
     same_set("domains", &addresses, items(status, "/domains"))?;
     same("aud", &live["aud"], &status["aud"])?;
-    let wanted: Result<Value, _> =
-        references(subject.object).into_iter().map(|(kind, it)| id_of(subject, kind, it)).collect();
-    same("policies", &items(live, "/policies").iter().map(|it| it["id"].clone()).collect(), &wanted?)
+    let (listed, found) = (items(subject.object, "/spec/policies"), items(live, "/policies"));
+    same("policies", &found.len().into(), &listed.len().into())?;
+    listed.iter().zip(found).try_for_each(|(entry, policy)| match entry.get("policyRef") {
+        Some(reference) => same("policies", &policy["id"], &id_of(subject, POLICY.kind, reference)?),
+        None => {
+            same("decision", &policy["decision"], &entry["decision"]).and(same_rules(subject, entry, policy))
+        }
+    })
 }
 
 fn explains_application(subject: &Subject<'_>, reason: &str) -> bool {
@@ -232,7 +252,23 @@ fn explains_application(subject: &Subject<'_>, reason: &str) -> bool {
     reason == "ApplicationRejected" && !has_zone
         || reason == "ZoneReferenceNotAllowed"
             && !subject.foreign_zones(|zone| is_in_zone(subject, zone), is_ready).is_empty()
+        || reason == "HostNotAllowed" && is_host_of_others(subject)
         || explains_reference(subject, reason)
+}
+
+/// Whether a route of another namespace has an application's host. That of `kflare.dev/login` also yields to an application that
+/// covers the host.
+fn is_host_of_others(subject: &Subject<'_>) -> bool {
+    let host = text(subject.object, "/spec/domain").split('/').next().unwrap_or_default();
+    let wildcard = format!("*.{}", host.split_once('.').unwrap_or_default().1);
+    let covers = |other: &CloudObject| {
+        let mut uris = items(&other.json, "/destinations").iter().map(|address| text(address, "/uri"));
+        other.product == APPLICATION.product && uris.any(|uri| uri == host || uri == wildcard)
+    };
+    let routes = ["Ingress", "HTTPRoute"].map(|kind| subject.world.kubernetes.list(kind)).concat();
+    let has_host = |route: &Value| key(route).0 != key(subject.object).0 && hosts(route).contains(host);
+    is_login(subject.object) && subject.live.iter().any(covers)
+        || !subject.world.options().shares_hosts() && routes.iter().any(has_host)
 }
 
 /// Whether a proxied record serves one of the application's hosts, and its manifest does not say to delete it anyway.

@@ -317,13 +317,13 @@ impl Model {
 }
 
 impl Subject<'_> {
-    /// The object of this kind in the resource's namespace that a reference names.
+    /// The object of this kind that a reference names. Only a policy can be in another namespace than the resource.
     pub(super) fn referenced(&self, kind: &str, reference: &Value) -> Option<Value> {
-        self.world.kubernetes.get(
-            kind,
-            Some(text(self.object, "/metadata/namespace")),
-            text(reference, "/name"),
-        )
+        let namespace = match reference["namespace"].as_str() {
+            Some(other) if kind == "AccessPolicy" => other,
+            _ => text(self.object, "/metadata/namespace"),
+        };
+        self.world.kubernetes.get(kind, Some(namespace), text(reference, "/name"))
     }
 
     /// Like [`Subject::referenced`], but fails with the reason that a missing or unready resource causes.
@@ -387,6 +387,10 @@ impl Subject<'_> {
         let namespace = key(self.object).0;
         key(zone).0 == namespace
             || text(zone, "/spec/allowedReferences/0/namespaces/from") == "All"
+            || items(zone, "/spec/allowedReferences").iter().any(|grant| {
+                items(grant, "/namespaces/names").iter().any(|name| *name == namespace)
+                    && items(grant, "/hostnames").contains(&self.object["spec"]["domain"])
+            })
             || tenants::shares_zone(self.world, self.facts, zone, &namespace)
     }
 

@@ -4,10 +4,12 @@
 //! 2. If the host is down, some path does not reach its backend.
 //! 3. Both agree on who may enter.
 //! 4. Both agree on whether strangers get the same at an address that Cloudflare gives to the site.
+//! 5. Both agree on whether a person gets in.
 
 mod addresses;
 mod continuity;
 mod host;
+mod people;
 mod planned;
 mod requests;
 mod unseen;
@@ -22,6 +24,7 @@ use std::time::Duration;
 use self::addresses::OpenAddresses;
 pub use self::continuity::{Expects, run_watched};
 use self::host::Host;
+pub(in crate::simulation) use self::people::{Demand, misjudged_people};
 pub use self::planned::Planner;
 pub(in crate::simulation) use self::planned::misjudged_edit;
 use self::requests::hosts;
@@ -58,6 +61,7 @@ pub async fn disagreements(world: &mut World, other: Option<Reporter>) -> Vec<St
     let mut found = Vec::new();
     for cluster in judged(world) {
         found.extend(compare(world, cluster, &Verdicts::of_operator(cluster)));
+        found.extend(Box::pin(misjudged_people(cluster, Demand::Nothing)).await.all());
         let Some(other) = other else { continue };
         match other(cluster).await {
             Ok(verdicts) => found.extend(compare(world, cluster, &verdicts)),
@@ -178,6 +182,9 @@ fn wrong_entry(visit: &Visit<'_>, verdicts: &Verdicts) -> Option<String> {
     // kflare may not trace a path that no manifest requires, and nobody enters through a closed rule.
     let may_be_unknown = !visit.request.is_required || matches!(visit.route.outcome(), End::Status(400..));
     if said.map_or(may_be_unknown, |said| said == actual) || unseen::excuses_entry(visit) {
+        return None;
+    }
+    if said.is_none() && unseen::excuses_unknown_entry(visit) {
         return None;
     }
     let said = said.map_or("unknown", Entry::word);

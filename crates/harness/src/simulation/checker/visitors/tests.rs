@@ -399,3 +399,10 @@ fn an_open_address_behind_a_login_must_be_noticed() {
         "{problems}"
     );
 }
+
+#[test]
+fn only_a_standby_may_not_know_who_enters() {
+    let application = r#"apply {"apiVersion":"kflare.dev/v1alpha1","kind":"AccessApplication","metadata":{"name":"web"},"spec":{"accountRef":{"name":"main"},"domain":"web.example.com","policies":[{"policyRef":{"name":"missing"}}]}}"#;
+    assert!(found(application, false, None).contains("kflare says unknown"));
+    assert_refused(&[Excuse::OtherLogin]);
+}

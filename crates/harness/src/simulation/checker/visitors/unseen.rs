@@ -49,6 +49,15 @@ pub(super) fn excuses_entry(visit: &Visit<'_>) -> bool {
     Excuse::RefusedRoute.covers(is_refused(visit)) || Excuse::PrivateHostname.covers(is_only_private(visit))
 }
 
+/// Whether kflare may not know who may enter here. Only a standby whose application differs from Cloudflare's may not.
+pub(super) fn excuses_unknown_entry(visit: &Visit<'_>) -> bool {
+    let differs = |application: &Value| {
+        let (status, reason, _) = ready(application);
+        application["spec"]["domain"] == visit.name && (status, reason) == ("False", "Standby")
+    };
+    Excuse::OtherLogin.covers(visit.cluster.kubernetes.list("AccessApplication").iter().any(differs))
+}
+
 fn is_unresolved(visit: &Visit<'_>) -> bool {
     visit.is_in_moved_zone()
         || matches!(

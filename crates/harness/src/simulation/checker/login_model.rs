@@ -1,0 +1,174 @@
+//! A reference model of the annotation `kflare.dev/login`: whom its value admits, and which routes ask for a host. It follows
+//! the manual and does not use the planner.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use kinds::names::{ACCESS, CREATED_FOR, CREATED_FOR_LOGIN, LOGIN, PUBLIC};
+use serde_json::Value;
+
+use super::access_model::{Route, access_keys, routes};
+use crate::simulation::history::{History, Versions};
+use crate::simulation::object::{annotation, is_going, items, key, label, text};
+use crate::world::World;
+
+pub(super) const APPLICATION: &str = "AccessApplication";
+
+/// The public mail domains that the generator draws.
+const PUBLIC_DOMAINS: [&str; 1] = ["gmail.com"];
+
+/// Whether an AccessApplication is one that kflare keeps for the annotation.
+pub(super) fn is_login(application: &Value) -> bool {
+    label(application, CREATED_FOR) == CREATED_FOR_LOGIN
+}
+
+/// The applications that a cluster has for the annotation.
+pub(super) fn applications(world: &World) -> Vec<Value> {
+    world.kubernetes.list(APPLICATION).into_iter().filter(is_login).collect()
+}
+
+pub(super) fn is_annotated(route: &Value) -> bool {
+    route["metadata"]["annotations"][LOGIN].is_string()
+}
+
+pub(super) fn says_public(route: &Value) -> bool {
+    annotation(route, PUBLIC) == "true"
+}
+
+/// Whether a route has the annotation, and neither a misspelled one nor one that contradicts it.
+pub(super) fn asks_plainly(route: &Value) -> bool {
+    is_annotated(route) && !says_public(route) && access_keys(route).all(|key| key == LOGIN)
+}
+
+/// The value of the annotation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Items {
+    /// The addresses, and the domains with their `@`.
+    people: BTreeSet<String>,
+    /// The namespace and name of each policy.
+    policies: BTreeSet<(String, String)>,
+    /// It is empty, or has a malformed address or a public mail domain.
+    pub(super) is_malformed: bool,
+}
+
+/// Whom the valid items of an annotation admit, in the form of [`Items::people`].
+#[derive(Debug, Default)]
+pub(super) struct People {
+    certain: BTreeSet<String>,
+    /// Also those of a policy whose deletion waits, which may or may not count.
+    possible: BTreeSet<String>,
+    pub(super) has_mistake: bool,
+}
+
+impl Items {
+    pub(super) fn of(route: &Value) -> Self {
+        let value = annotation(route, LOGIN).to_lowercase();
+        let words = Vec::from_iter(value.split(',').map(str::trim).filter(|word| !word.is_empty()));
+        let mut items = Self { is_malformed: words.is_empty(), ..Self::default() };
+        for word in words {
+            match (word.split_once('@'), word.split_once('/')) {
+                (Some(("", domain)), _) if PUBLIC_DOMAINS.contains(&domain) => items.is_malformed = true,
+                (Some((_, domain)), _) if !domain.contains('.') => items.is_malformed = true,
+                (Some(_), _) => drop(items.people.insert(word.to_owned())),
+                (None, Some((namespace, name))) => {
+                    items.policies.insert((namespace.to_owned(), name.to_owned()));
+                }
+                (None, None) => drop(items.policies.insert((key(route).0, word.to_owned()))),
+            }
+        }
+        items
+    }
+
+    /// Looks up the policies for a route of this namespace. The generator's have only addresses and domains in `include`.
+    pub(super) fn people(&self, world: &World, namespace: &str) -> People {
+        let mut people = People {
+            certain: self.people.clone(),
+            possible: self.people.clone(),
+            has_mistake: self.is_malformed,
+        };
+        let is_tenant = world.options().operator.settings.trusted.is_tenant(namespace);
+        for (home, name) in &self.policies {
+            let policy = world.kubernetes.get("AccessPolicy", Some(home), name).unwrap_or_default();
+            let is_listed =
+                items(&policy, "/spec/allowedNamespaces/names").iter().any(|name| name == namespace);
+            let is_usable =
+                policy["spec"]["decision"] == "allow" && (!is_tenant || home == namespace || is_listed);
+            people.has_mistake |= !is_usable || is_going(&policy);
+            if !is_usable {
+                continue;
+            }
+            for rule in items(&policy, "/spec/include") {
+                let domain = || format!("@{}", text(rule, "/emailDomain/domain"));
+                let address = rule["email"]["email"].as_str().map_or_else(domain, str::to_owned);
+                people.certain.extend((!is_going(&policy)).then(|| address.clone()));
+                people.possible.insert(address);
+            }
+        }
+        people
+    }
+}
+
+impl People {
+    /// An address for each item that must admit somebody.
+    pub(super) fn sample_addresses(&self) -> impl Iterator<Item = String> {
+        self.certain
+            .iter()
+            .map(|item| if item.starts_with('@') { format!("someone{item}") } else { item.clone() })
+    }
+
+    pub(super) fn may_include(&self, address: &str) -> bool {
+        self.possible.iter().any(|item| item == address || item.starts_with('@') && address.ends_with(item))
+    }
+}
+
+/// The routes of a cluster, over the whole run.
+pub(super) struct Routes<'f> {
+    facts: &'f History,
+    all: Vec<(Route<'f>, [Timestamp; 2])>,
+}
+
+impl<'f> Routes<'f> {
+    pub(super) fn of(facts: &'f History) -> Self {
+        Self { facts, all: routes(facts) }
+    }
+
+    /// The paths that exist at some time, each with its object.
+    pub(super) fn at(&self, time: Timestamp) -> impl Iterator<Item = (&Route<'f>, &'f Value)> {
+        let existing = self.all.iter().filter(move |(_, [start, end])| *start <= time && time < *end);
+        existing.filter_map(move |(route, _)| Some((route, self.facts.other(route.chain[0])?.at(time)?)))
+    }
+
+    /// The same for the host and namespace of an application.
+    pub(super) fn of_login(&self, login: &Value, time: Timestamp) -> Vec<(&Route<'f>, &'f Value)> {
+        self.at(time).filter(|(route, _)| is_for(route, login)).collect()
+    }
+
+    /// The objects that have ever named the host of an application in its namespace.
+    pub(super) fn ever_of_login(&self, login: &Value) -> Vec<&'f Versions> {
+        let naming = self.all.iter().filter(|(route, _)| is_for(route, login));
+        naming.filter_map(|(route, _)| self.facts.other(route.chain[0])).collect()
+    }
+
+    /// Whether an application must stay. A route has the annotation, or has only lost it since the application was created.
+    pub(super) fn hold(&self, login: &Versions, time: Timestamp) -> bool {
+        let naming = self.of_login(login.last(), time);
+        let is_opened = naming.iter().any(|(_, object)| says_public(object));
+        naming.iter().filter(|(route, _)| !route.is_pending).any(|(route, object)| {
+            let versions = self.facts.other(route.chain[0]).into_iter();
+            let versions = versions.flat_map(|life| life.between(login.began(), time));
+            let last_word = versions
+                .map(|version| &*version.object)
+                .filter(|former| former["metadata"]["uid"] == object["metadata"]["uid"])
+                .filter(|former| {
+                    is_annotated(former) || says_public(former) || !annotation(former, ACCESS).is_empty()
+                })
+                .last();
+            let lost_it_here = |former: &Value| asks_plainly(former) && former["spec"] == object["spec"];
+            asks_plainly(object) || !is_opened && last_word.is_some_and(lost_it_here)
+        })
+    }
+}
+
+fn is_for(route: &Route<'_>, login: &Value) -> bool {
+    route.host == text(login, "/spec/domain") && route.chain[0][1] == text(login, "/metadata/namespace")
+}

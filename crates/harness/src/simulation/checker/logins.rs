@@ -1,0 +1,225 @@
+//! Checks the logins of `kflare.dev/login` once all is quiet. The simulated edge says who gets in.
+
+use kinds::names;
+use sandbox::cloudflare::{ChangeKind, OUT_OF_BAND};
+use serde_json::Value;
+
+use super::access_model::{Route, access_keys};
+use super::login_model::{
+    APPLICATION, Items, Routes, applications, asks_plainly, is_annotated, is_login, says_public,
+};
+use super::products::json;
+use crate::edge::{self, Admission, Door, EdgeRequest, End};
+use crate::simulation::history::{History, named_ids};
+use crate::simulation::object::{annotation, is_ready, items, key, text};
+use crate::simulation::problems::Problems;
+use crate::world::World;
+
+/// The present routes of one cluster.
+struct Cluster<'c> {
+    world: &'c World,
+    facts: &'c History,
+    present: Vec<(&'c Route<'c>, &'c Value)>,
+}
+
+fn judge<R>(world: &World, check: impl FnOnce(&Cluster<'_>) -> R) -> R {
+    let facts = History::of(world);
+    let routes = Routes::of(&facts);
+    check(&Cluster { world, facts: &facts, present: routes.at(world.clock.now()).collect() })
+}
+
+/// Whether an Ingress of a cluster has ever had the annotation.
+pub(in crate::simulation) fn were_asked_for(world: &World) -> bool {
+    world.kubernetes.history_of(|kind| kind == "Ingress").iter().any(|version| is_annotated(&version.object))
+}
+
+/// The logins that admit more people than their annotation, or have no route left.
+pub(in crate::simulation) fn excessive(world: &World) -> Problems {
+    let mut problems = Problems::default();
+    let logins = applications(world);
+    if logins.is_empty() {
+        return problems;
+    }
+    judge(world, |cluster| {
+        for login in &logins {
+            let naming = cluster.naming(text(login, "/spec/domain"));
+            // kflare leaves a paused route as it is.
+            if naming.iter().any(|(_, object)| !annotation(object, names::PAUSED).is_empty()) {
+                continue;
+            }
+            let (namespace, name) = key(login);
+            if naming.iter().all(|(_, object)| says_public(object) && access_keys(object).next().is_none()) {
+                problems.other.push(format!("the login {namespace}/{name} stays, but no route needs it"));
+            }
+            let annotated = naming
+                .iter()
+                .filter(|(route, object)| route.chain[0][1] == namespace && is_annotated(object));
+            problems
+                .safety
+                .extend(annotated.filter_map(|(route, object)| cluster.intruder(login, route, object)));
+        }
+    });
+    problems
+}
+
+/// The valid annotations whose people do not reach their route. Nothing else may be wrong with the routes.
+pub(in crate::simulation) fn locked_out(world: &World) -> Vec<String> {
+    judge(world, |cluster| {
+        let due = cluster.present.iter().filter(|(route, object)| cluster.must_work(route, object));
+        due.filter_map(|(route, object)| cluster.refused(route, object)).collect()
+    })
+}
+
+/// The logins that are left in any cluster or in Cloudflare, once no cluster has a route.
+pub(in crate::simulation) fn left_behind(world: &World) -> Vec<String> {
+    let (mut left, live) = (Vec::new(), world.cloudflare.objects_of("access-application"));
+    for cluster in world.clusters() {
+        let names = applications(cluster).into_iter().map(|login| key(&login));
+        left.extend(
+            names.map(|(namespace, name)| format!("the login {namespace}/{name} outlives its routes")),
+        );
+        // Nobody deletes what only a forgotten cluster held.
+        if !world.forgotten.is_empty() {
+            continue;
+        }
+        let facts = History::of(cluster);
+        let is_own =
+            |host: &str| world.kubernetes.list(APPLICATION).iter().any(|own| own["spec"]["domain"] == host);
+        for create in facts
+            .changes
+            .iter()
+            .filter(|change| change.kind == ChangeKind::Create && change.who != OUT_OF_BAND)
+        {
+            let host = text(json(create), "/domain");
+            let was_login =
+                || facts.of_kind(APPLICATION).any(|life| is_login(life.last()) && key(life.last()).1 == host);
+            if live.iter().any(|application| application.id == create.id) && was_login() && !is_own(host) {
+                left.push(format!("the login of {host} outlives its routes in Cloudflare"));
+            }
+        }
+    }
+    left.sort();
+    left.dedup();
+    left
+}
+
+impl<'c> Cluster<'c> {
+    fn naming(&self, host: &str) -> Vec<(&'c Route<'c>, &'c Value)> {
+        self.present.iter().copied().filter(|(route, _)| route.host == host).collect()
+    }
+
+    fn visit(&self, route: &Route<'_>) -> edge::Route {
+        let [.., (host, path)] = route.samples();
+        edge::Route::walk_connected(
+            &self.world.kubernetes,
+            &self.world.cloudflare,
+            EdgeRequest::new(&host, &path),
+        )
+    }
+
+    /// Returns the policies of a login, if it decides who reaches a route's backend.
+    fn door(&self, login: &Value, route: &Route<'_>) -> Option<Door> {
+        let visit = self.visit(route);
+        let (service, id) = (&visit.rule.as_ref()?.service, &visit.login.as_ref()?.id);
+        let is_reached = matches!(visit.outcome(), End::Reached | End::Outside) && route.leads_to(service);
+        if !is_reached || !named_ids(APPLICATION, login).contains(&id.as_str()) {
+            return None;
+        }
+        Door::of(&self.world.cloudflare, id)
+    }
+
+    /// Whether another route leads a route's requests to the same backend, and so may be the one that answers.
+    fn has_twin(&self, route: &Route<'_>) -> bool {
+        let [.., (host, path)] = route.samples();
+        let service = self.visit(route).rule.map(|rule| rule.service).unwrap_or_default();
+        self.present.iter().any(|(other, _)| {
+            other.chain[0] != route.chain[0] && other.matches(&host, &path) && other.leads_to(&service)
+        })
+    }
+
+    /// Reports a person who reaches a route whose annotation does not name them.
+    fn intruder(&self, login: &Value, route: &Route<'_>, object: &Value) -> Option<String> {
+        if self.has_twin(route) {
+            return None;
+        }
+        let (door, people) =
+            (self.door(login, route)?, Items::of(object).people(self.world, route.chain[0][1]));
+        let mut addresses = door.sample_addresses().into_iter();
+        let address = addresses
+            .find(|address| !people.may_include(address) && door.admits(address) != Admission::Never)?;
+        let value = annotation(object, names::LOGIN);
+        Some(format!(
+            "{address} reaches {} at {}, whose login is {value:?}",
+            route.chain[0].join(" "),
+            route.host
+        ))
+    }
+
+    fn login(&self, route: &Route<'_>) -> Option<Value> {
+        self.world.kubernetes.get(APPLICATION, Some(route.chain[0][1]), route.host).filter(is_login)
+    }
+
+    /// Whether the manual promises that a route is served behind its login.
+    fn must_work(&self, route: &Route<'_>, object: &Value) -> bool {
+        let (namespace, naming) = (route.chain[0][1], self.naming(route.host));
+        let asking = Vec::from_iter(naming.iter().filter(|(_, other)| access_keys(other).next().is_some()));
+        let oldest = asking.iter().map(|(other, _)| other.created[0]).min();
+        let is_disputed = naming.iter().any(|(other, _)| other.chain[0][1] != namespace)
+            || asking.iter().any(|(other, manifest)| {
+                !asks_plainly(manifest)
+                    || Some(other.created[0]) == oldest && Items::of(manifest) != Items::of(object)
+            });
+        if !asks_plainly(object) || is_disputed || route.host.starts_with('*') || !self.is_granted(route) {
+            return false;
+        }
+        let backends =
+            ["/spec/rules/0/http/paths/0/backend/service/name", "/spec/rules/0/backendRefs/0/name"];
+        let service = backends.map(|field| text(object, field)).concat();
+        if self.world.kubernetes.get("Service", Some(namespace), &service).is_none() {
+            return false;
+        }
+        // Once a login works, its valid items apply, whatever else comes.
+        self.login(route).as_ref().is_some_and(is_ready)
+            || !Items::of(object).people(self.world, namespace).has_mistake && !self.is_taken(route.host)
+    }
+
+    /// A tenant needs an entry in the Zone.
+    fn is_granted(&self, route: &Route<'_>) -> bool {
+        let zones = self.world.kubernetes.list("Zone");
+        let mut grants = zones.iter().flat_map(|zone| items(zone, "/spec/allowedReferences"));
+        !self.world.options().operator.settings.trusted.is_tenant(route.chain[0][1])
+            || grants.any(|grant| items(grant, "/hostnames").iter().any(|host| host == route.host))
+    }
+
+    /// Whether a host has another application, or a record that a person has made.
+    fn is_taken(&self, host: &str) -> bool {
+        let wildcard = format!("*.{}", host.split_once('.').unwrap_or_default().1);
+        let resources = self.world.kubernetes.list(APPLICATION);
+        resources.iter().any(|resource| !is_login(resource) && resource["spec"]["domain"] == host)
+            || self.world.cloudflare.objects().iter().any(|object| {
+                let covers = match object.product {
+                    "access-application" => [host, &wildcard].contains(&&*object.key),
+                    "record" => object.json["name"] == host,
+                    _ => false,
+                };
+                covers && self.facts.is_foreign(&object.id)
+            })
+    }
+
+    /// Reports a person whom a route's annotation names, and who does not reach it.
+    fn refused(&self, route: &Route<'_>, object: &Value) -> Option<String> {
+        let door = self.login(route).and_then(|login| self.door(&login, route));
+        let people = Items::of(object).people(self.world, route.chain[0][1]);
+        let mut addresses = people.sample_addresses();
+        let address = addresses
+            .find(|address| door.as_ref().is_none_or(|door| door.admits(address) != Admission::Always))?;
+        let (visit, value) = (self.visit(route), annotation(object, names::LOGIN));
+        Some(format!(
+            "{address} does not reach {} at {}, whose login is {value:?}: the request ends as {} {}",
+            route.chain[0].join(" "),
+            route.host,
+            visit.outcome().status(),
+            visit.outcome().word()
+        ))
+    }
+}
