@@ -93,6 +93,8 @@ pub struct Facts {
     pub(super) subdomains: BTreeMap<String, String>,
     /// The objects that are being deleted, and so no longer ask for their hosts.
     pub(super) deleted: BTreeSet<MemberId>,
+    /// The routes whose login annotation is not in effect, each with the host that is closed for that.
+    pub(super) closed_logins: BTreeSet<(MemberId, String)>,
     /// The objects that `kflare.dev/reconcile-at` does not wake.
     pub(super) paused: BTreeSet<MemberId>,
     /// What the last host check has found.

@@ -14,7 +14,7 @@ use kinds::{Key, Reason, Resource};
 use serde::Serialize;
 
 use super::backend::UNAVAILABLE;
-use super::exposure::Exposure;
+use super::exposure::{Exposed, Exposure};
 use super::login::{Admitted, Created, LoginRequest};
 use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
@@ -211,6 +211,16 @@ pub(crate) fn unprotected_warning(scope: Scope, text: String) -> Notice {
 /// Whether a rule with this service passes requests on.
 pub(crate) fn forwards(service: &str) -> bool {
     !service.starts_with("http_status:")
+}
+
+impl Exposed {
+    /// The hosts at which it asks for a login, and returns 503 without one.
+    pub(crate) fn closed_logins(&self) -> impl Iterator<Item = &str> {
+        self.access.iter().flat_map(|access| {
+            let hosts = access.logins.iter().map(|request| request.application.name.as_str());
+            hosts.filter(|host| access.checks.get(&Some((*host).to_owned())) == Some(&None))
+        })
+    }
 }
 
 impl Exposure {

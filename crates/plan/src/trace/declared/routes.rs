@@ -314,6 +314,7 @@ fn add_route(facts: &mut Facts, exposed: &Exposed, tunnel: &TunnelSource, blocke
             known.id = address.split('.').next().map(str::to_owned);
         }
     }
+    facts.closed_logins.extend(exposed.closed_logins().map(|host| (id.clone(), host.to_owned())));
     if exposed.standing == RouteState::Going {
         facts.deleted.insert(id.clone());
     }

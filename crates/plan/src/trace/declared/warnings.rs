@@ -16,6 +16,9 @@ use crate::trace::warnings::Warning;
 /// The steps at which a Warning says that a rule answers with an error.
 const CLOSING: [Step; 2] = [Step::Access, Step::Service];
 
+const NO_LOGIN: &str =
+    "requests return 503 until the route's login exists; if that lasts, see the route's Events";
+
 pub(super) fn attach(facts: &mut Facts) {
     let mut hosts = std::mem::take(&mut facts.hosts);
     for named in hosts.values_mut() {
@@ -111,6 +114,11 @@ impl OfRoute {
         let without_login = if facts.deleted.contains(route) {
             // A deleted route gets no notice, but its rule is closed all the same.
             Some(State::Warning.because("requests return 503, because the route lacks its application"))
+        } else if facts.closed_logins.contains(&(route.clone(), host.to_owned())) {
+            // Only the operator knows the cause.
+            let report = errors().find(|report| report.reason == Reason::AccessNotReady);
+            let why = report.map_or(NO_LOGIN, |report| &report.message);
+            Some(Health::down(Reason::AccessNotReady, why))
         } else {
             let notice = notices.iter().find(|notice| notice.reason == Reason::AccessNotReady);
             notice.map(|notice| Health::down(Reason::AccessNotReady, &notice.message))
