@@ -112,6 +112,8 @@ impl Ended {
         let interruptions = self.overlay.interruptions();
         let clusters = [shared(before, config), Arc::clone(&self.context.shared)];
         let [mut old, mut new] = clusters.each_ref().map(|cluster| facts_of(cluster, &clusters[1]));
+        // A person who is removed may still get in somewhere else.
+        reader.add_all_policies();
         reader.add_changed_sites(&old, &new);
         old.add_sites_of(&new);
         new.add_sites_of(&old);

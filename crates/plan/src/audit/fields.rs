@@ -7,6 +7,7 @@ use kinds::json::as_items;
 use kinds::listing::abridged;
 use serde_json::Value;
 
+use super::lists::ListDifference;
 use crate::limits::{CHANGE_VALUE_BYTES_MAX, CHANGED_VALUES_MAX};
 use crate::model::{FieldDiff, HIDDEN, shortened};
 
@@ -28,7 +29,7 @@ impl Fields {
                 continue;
             }
             names.push(name.to_owned());
-            if has_objects(from) || has_objects(to) {
+            if has_objects(from) || has_objects(to) || share_an_entry(from, to) {
                 changes.extend(changed_entries(name, as_items(from), as_items(to)));
             } else {
                 changes.push((name.to_owned(), from, to));
@@ -55,6 +56,10 @@ fn has_objects(value: &Value) -> bool {
     as_items(value).iter().any(Value::is_object)
 }
 
+fn share_an_entry(from: &Value, to: &Value) -> bool {
+    !ListDifference::of(as_items(from), as_items(to)).common.is_empty()
+}
+
 /// Returns the entries that only one of two lists has, by position. Showing whole lists would cut off the one rule that
 /// changed among hundreds. If only the order differs, returns the entries that moved.
 fn changed_entries<'v>(
@@ -62,14 +67,14 @@ fn changed_entries<'v>(
     from: &'v [Value],
     to: &'v [Value],
 ) -> Vec<(String, &'v Value, &'v Value)> {
-    let texts = |list: &[Value]| list.iter().map(Value::to_string).collect::<BTreeSet<_>>();
-    let (old, new) = (texts(from), texts(to));
-    let entry = |list: &'v [Value], position: usize, other: &BTreeSet<String>| {
-        let entry = list.get(position).filter(|entry| old == new || !other.contains(&entry.to_string()));
-        entry.unwrap_or(&Value::Null)
+    let ListDifference { removed, added, .. } = ListDifference::of(from, to);
+    let is_reordered = removed.is_empty() && added.is_empty();
+    let entry = |list: &'v [Value], position: usize, differing: &BTreeSet<usize>| match list.get(position) {
+        Some(entry) if is_reordered || differing.contains(&position) => entry,
+        _ => &Value::Null,
     };
     (0..from.len().max(to.len()))
-        .map(|position| (position, entry(from, position, &new), entry(to, position, &old)))
+        .map(|position| (position, entry(from, position, &removed), entry(to, position, &added)))
         .filter(|(_, from, to)| from != to)
         .map(|(position, from, to)| (format!("{name}[{position}]"), from, to))
         .collect()
@@ -120,6 +125,7 @@ mod tests {
         assert_eq!(changed(|list| list[400] = json!({ "n": -1 })), r#"f[400]: {"n":400} -> {"n":-1}"#);
         assert_eq!(changed(|list| drop(list.remove(3))), r#"f[3]: {"n":3} -> null"#);
         assert_eq!(changed(|list| list.swap(0, 1)), r#"f[0]: {"n":0} -> {"n":1}; f[1]: {"n":1} -> {"n":0}"#);
+        assert_eq!(text(&json!(["a", "b"]), &json!(["a", "c"])), r#"f[1]: "b" -> "c""#);
         assert!(changed(Vec::clear).ends_with(&format!("; and {} more", 500 - CHANGED_VALUES_MAX)));
     }
 

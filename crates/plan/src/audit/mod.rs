@@ -4,6 +4,7 @@
 //! Cloudflare rejected, or that was never sent, changed nothing and has no record.
 
 pub(crate) mod fields;
+mod lists;
 pub(crate) mod records;
 pub mod resources;
 
@@ -11,6 +12,7 @@ use kinds::Reason;
 use serde_json::Value;
 
 pub use self::fields::Fields;
+pub use self::lists::ListDifference;
 use crate::limits;
 use crate::model::{Event, MemberId, Outcome, shortened};
 

@@ -7,15 +7,6 @@ use kinds::hooks::access_require::{Unmeetable, unmeetable};
 use kinds::json::{as_items, as_text};
 use serde_json::Value;
 
-/// The domains of the large providers that give a mail address to anybody.
-const MAIL_PROVIDERS: &str = "\
-    126.com 163.com aol.com duck.com fastmail.com foxmail.com free.fr gmail.com gmx.at gmx.ch gmx.com gmx.de gmx.net \
-    googlemail.com hey.com hotmail.co.uk hotmail.com hotmail.de hotmail.es hotmail.fr hotmail.it icloud.com libero.it live.co.uk \
-    live.com live.de live.fr mac.com mail.com mail.ru mailbox.org me.com msn.com naver.com orange.fr outlook.com outlook.de \
-    outlook.es outlook.fr pm.me posteo.de proton.me protonmail.ch protonmail.com qq.com seznam.cz t-online.de tuta.com tuta.io \
-    tutanota.com web.de wp.pl yahoo.co.jp yahoo.co.uk yahoo.com yahoo.de yahoo.fr yandex.com yandex.ru ymail.com zoho.com \
-    zohomail.com";
-
 /// The types of identity provider at which anybody can sign up, each with what that takes.
 const OPEN_METHODS: [(&str, &str); 7] = [
     ("onetimepin", "a mail address"),
@@ -157,7 +148,7 @@ impl Selector {
             Self::Assurance
         } else if let Some(mail) = field("emailDomain", "email_domain") {
             let domain = as_text(&mail["domain"]).trim().trim_start_matches('@').to_lowercase();
-            let provider = MAIL_PROVIDERS.split(' ').find(|known| *known == domain);
+            let provider = crate::model::mail_providers::find(&domain);
             provider.map_or_else(|| Self::Domain(domain.into()), Self::MailProvider)
         } else if TOKENS.iter().any(|name| rule.get(name).is_some()) {
             Self::Token
@@ -226,6 +217,10 @@ impl Selectors {
         selectors.sort();
         selectors.dedup();
         Self(selectors.into())
+    }
+
+    pub(super) fn all(&self) -> &[Selector] {
+        &self.0
     }
 
     /// Returns the other rules, and the addresses.

@@ -102,6 +102,8 @@ pub use self::site::SeenSite;
 pub use self::summary::{HostState, Summary};
 pub use self::targets::{Promise, Skip, Target, Targets};
 pub use self::tunnel::{connector_link, tunnel_link};
-pub use self::visitors::{Edit, Effect, Moment, Question, Unjudged, VisitorChange, VisitorsView};
+pub use self::visitors::{
+    Direction, Edit, Effect, Moment, PersonChange, Question, Unjudged, VisitorChange, VisitorsView,
+};
 pub use self::zone::zone_health;
 pub use crate::model::finding::{Entry, Step};

@@ -4,14 +4,11 @@ use kinds::Kind;
 use kinds::hooks::external_dns::HERITAGE;
 use plan::FieldDiff;
 use plan::audit::{Action, ChangeRecord};
-use plan::predict::{KNOWN_AFTER_APPLY, shown_value};
 use serde_json::Value;
 
+use super::difference::{self, value};
 use crate::cluster::optional::is_core;
 use crate::output::terminal::harmless;
-
-/// The most added, and the most removed, entries of one set that are printed. JSON output has all of them.
-const ENTRIES_SHOWN: usize = 50;
 
 /// The field of an upload whose difference holds only the entries that differ, like that of a separate set.
 const BINDINGS: &str = "bindings";
@@ -35,7 +32,7 @@ pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> 
     }
     for diff in more {
         match is_set(kind, diff) {
-            true => lines.extend(entries(diff)),
+            true => lines.extend(difference::of_set(diff)),
             false => lines.push(format!("{}: {}", diff.field, value(&diff.to))),
         }
     }
@@ -71,14 +68,14 @@ pub(super) fn record(change: &ChangeRecord, body: &Value) -> String {
     format!("{sign} {} {}{details}", change.object_type, change.object)
 }
 
-/// Formats a changed field, for example `ttl: 120 -> 300`. A set gets one line per entry that differs.
+/// Formats a changed field, for example `ttl: 120 -> 300`. A list gets one line per entry that differs.
 pub(super) fn changed(kind: Option<&Kind>, diff: &FieldDiff) -> Vec<String> {
-    match is_set(kind, diff) {
-        true => entries(diff),
-        false if kind.is_some_and(|kind| kind.traits().has_settings) => {
-            members(diff.field, &diff.from, &diff.to)
-        }
-        false => vec![format!("{}: {} -> {}", diff.field, value(&diff.from), value(&diff.to))],
+    if is_set(kind, diff) {
+        difference::of_set(diff)
+    } else if kind.is_some_and(|kind| kind.traits().has_settings) {
+        members(diff.field, &diff.from, &diff.to)
+    } else {
+        difference::lines(diff.field, &diff.from, &diff.to)
     }
 }
 
@@ -89,7 +86,7 @@ fn members(path: &str, from: &Value, to: &Value) -> Vec<String> {
         Value::Object(all) => {
             all.iter().flat_map(|(name, to)| members(&format!("{path}.{name}"), &from[name], to)).collect()
         }
-        _ => vec![format!("{}: {} -> {}", harmless(path), value(from), value(to))],
+        _ => difference::lines(path, from, to),
     }
 }
 
@@ -98,34 +95,6 @@ fn is_set(kind: Option<&Kind>, diff: &FieldDiff) -> bool {
         Some(field) => field.is_separate_set(),
         None => kind.traits().has_bindings && diff.field == BINDINGS,
     })
-}
-
-fn entries(diff: &FieldDiff) -> Vec<String> {
-    let mut lines = vec![format!("{}:", diff.field)];
-    for (sign, entries) in [('-', &diff.from), ('+', &diff.to)] {
-        let entries = entries.as_array().map_or(&[][..], Vec::as_slice);
-        lines.extend(entries.iter().take(ENTRIES_SHOWN).map(|entry| format!("  {sign} {}", value(entry))));
-        if entries.len() > ENTRIES_SHOWN {
-            lines.push(format!("  {sign} and {} more", with_commas(entries.len() - ENTRIES_SHOWN)));
-        }
-    }
-    lines
-}
-
-fn with_commas(number: usize) -> String {
-    match number / 1_000 {
-        0 => number.to_string(),
-        thousands => format!("{},{:03}", with_commas(thousands), number % 1_000),
-    }
-}
-
-fn value(value: &Value) -> String {
-    harmless(&match shown_value(value) {
-        Value::Null => "(not set)".to_owned(),
-        Value::String(text) if text == KNOWN_AFTER_APPLY => text,
-        other => other.to_string(),
-    })
-    .into_owned()
 }
 
 /// Appends one line per field of a request body, for example `data.port: 5060`.

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use super::finding::Findings;
 use super::overlay::Overlay;
+use super::people;
 use crate::output::{Style, Tone, harmless};
 use crate::preview::routing_objects::Overlaid;
 
@@ -82,7 +83,7 @@ fn question(Unjudged { question, host, message }: &Unjudged) -> String {
     }
 }
 
-/// Renders one entry for each effect and cause, then what the view cannot judge, and why the gate fails.
+/// Renders one entry for each effect and cause, then the people, what the view cannot judge, and why the gate fails.
 pub(super) fn text(findings: &Findings, style: Style) -> String {
     let Visitors { view, unread, skipped, .. } = &findings.visitors;
     let count = |all: usize| if style.verbose { all } else { all.min(HOSTS_SHOWN) };
@@ -104,6 +105,9 @@ pub(super) fn text(findings: &Findings, style: Style) -> String {
             add(format!("{sign} and {} more (--verbose lists them)", rest.len()), Tone::Plain);
         }
         add(format!("      {message}"), Tone::Plain);
+    }
+    for (line, tone) in people::lines(&findings.visitors, style.verbose) {
+        add(line, tone);
     }
     for (policy, hosts) in &view.protected {
         let hosts = match hosts.split_at(count(hosts.len())) {
@@ -162,6 +166,8 @@ pub(super) fn json(findings: &Findings) -> Value {
     json!({
         "changes": changes,
         "otherChanges": others,
+        "people": Vec::from_iter(view.people.iter().map(people::json)),
+        "sessionSeconds": people::longest_session(&view.people).map(|session| session.as_secs()),
         "policies": Vec::from_iter(view.protected.iter().map(policy)),
         "unjudgedHosts": view.unjudged,
         "unjudgedRules": Vec::from_iter(unjudged_rules(findings).into_iter().map(super::json::name)),

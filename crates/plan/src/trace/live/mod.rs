@@ -15,6 +15,7 @@ pub(super) mod dns;
 mod fold;
 pub(super) mod login;
 pub(super) mod planned;
+mod planned_logins;
 mod reads;
 mod site_reads;
 mod sites;

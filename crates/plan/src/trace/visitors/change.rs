@@ -1,5 +1,8 @@
 //! Defines what an edit changes for visitors. Its serialized form is part of the output of `kflare plan -o json`.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use serde::Serialize;
 
 use crate::model::MemberId;
@@ -73,6 +76,48 @@ pub struct Unjudged {
     pub message: String,
 }
 
+/// Whether an edit admits a person at fewer hosts or by fewer rules, or at more.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Direction {
+    /// At fewer. They may gain other hosts at the same time.
+    #[default]
+    Removed,
+    /// At more.
+    Added,
+}
+
+/// What an edit changes for a person. Each list has hosts behind a login, with a path if that differs from the rest of its host.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PersonChange {
+    /// A mail address, or `@` and a domain for the people at it whom no rule names.
+    pub address: String,
+    /// Whether they are added or removed.
+    pub direction: Direction,
+    /// They are no longer admitted there.
+    pub loses: Vec<Arc<str>>,
+    /// They are newly admitted there.
+    pub gains: Vec<Arc<str>>,
+    /// The same, but it depends on more than their address.
+    pub may_gain: Vec<Arc<str>>,
+    /// They are still admitted there.
+    pub keeps: Vec<Arc<str>>,
+    /// The same, but it depends on more than their address, or on something that was not read.
+    pub may_keep: Vec<Arc<str>>,
+    /// Whether they lose a host that is still served, so that an open session goes on working.
+    pub may_have_session: bool,
+    /// How long such a session can last, if that is known.
+    pub longest_session: Option<Duration>,
+}
+
+impl PersonChange {
+    /// Whether they lose or gain a host, or may gain one.
+    #[must_use]
+    pub const fn has_effect(&self) -> bool {
+        !(self.loses.is_empty() && self.gains.is_empty() && self.may_gain.is_empty())
+    }
+}
+
 /// What an edit changes for the visitors of all hosts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VisitorsView {
@@ -80,6 +125,8 @@ pub struct VisitorsView {
     pub changes: Vec<VisitorChange>,
     /// The hosts that may have a change.
     pub unjudged: Vec<Unjudged>,
+    /// Those who are removed, and then those who are added.
+    pub people: Vec<PersonChange>,
     /// Each edited policy or group, with the hosts that it protects.
     pub protected: Vec<(MemberId, Vec<String>)>,
 }

@@ -2,6 +2,8 @@
 
 mod change;
 mod effects;
+mod mentions;
+mod people;
 mod renames;
 mod visit;
 
@@ -9,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::hooks::access_application::split;
 
-pub use self::change::{Effect, Question, Unjudged, VisitorChange, VisitorsView};
+pub use self::change::{Direction, Effect, PersonChange, Question, Unjudged, VisitorChange, VisitorsView};
 use self::effects::{Difference, OfHost, differences};
 use self::renames::FormerHosts;
 pub use self::visit::Moment;
@@ -42,19 +44,19 @@ impl<'e> Edit<'e> {
     pub fn view(self) -> VisitorsView {
         let moments = [self.before, self.after];
         // A host that was made in the dashboard may have an alias, a tunnel or a login that changes.
-        let mut hosts = BTreeSet::from_iter(
+        let hosts = BTreeSet::from_iter(
             moments.iter().flat_map(|moment| moment.facts.names().chain(moment.live.proxied_hosts())),
         );
         let protected =
             self.policies.iter().map(|(member, id)| (member.clone(), self.protected_by(id, &hosts)));
         let mut view = VisitorsView { protected: protected.collect(), ..VisitorsView::default() };
-        hosts.retain(|host| {
-            self.has_default_tunnel || !moments.iter().any(|moment| uses_default_tunnel(*moment, host))
-        });
         let mut former_hosts = FormerHosts::new(self.before);
-        for host in hosts {
-            self.add_host(host, &mut former_hosts, &mut view);
+        for host in &hosts {
+            if self.has_default_tunnel || !moments.iter().any(|moment| uses_default_tunnel(*moment, host)) {
+                self.add_host(host, &mut former_hosts, &mut view);
+            }
         }
+        view.people = people::changes(moments, &hosts, &view);
         view.changes.sort();
         view.unjudged.sort();
         view.unjudged.dedup();

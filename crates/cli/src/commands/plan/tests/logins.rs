@@ -1,0 +1,150 @@
+//! Tests the plans of routes that have the annotation `kflare.dev/login`.
+
+use expect_test::expect;
+use harness::edge::{Edge, Entry};
+use serde_json::json;
+
+use super::super::gate::{FailOn, failures};
+use super::audiences::view;
+use super::people::add_to_dashboard;
+use super::visitors::Edit::{Apply, Delete};
+use super::visitors::{HOST, carry_out, class, ingress, object, plan_of, serving, tunnel};
+use super::*;
+
+const WIKI: &str = "wiki.example.com";
+
+fn wiki(login: &str) -> String {
+    let route = ingress("cloudflare-tunnel", "web", &format!("kflare.dev/login: '{login}'"));
+    route.replace(HOST, WIKI).replace("name: shop,", "name: wiki, labels: {app: wiki},")
+}
+
+/// The resources of a plan and its view, which must pass every gate.
+fn said(findings: &Findings) -> String {
+    let failures = failures(&findings.visitors, &[FailOn::Down, FailOn::Public, FailOn::NewPublic], &[]);
+    let entries: String = text::entries(findings, Style::default()).map(|(_, entry)| entry).collect();
+    assert_eq!(failures, [""; 0], "{entries}{}", view(findings));
+    entries + &view(findings)
+}
+
+#[test]
+fn the_application_is_shown_before_it_exists() {
+    serving("", false, async |world| {
+        let edit = Apply(wiki("bob@example.com, @example.org, staff"));
+        expect![[r#"
+            + AccessApplication default/wiki.example.com
+                  will be created in Cloudflare
+                    domain: "wiki.example.com"
+                    name: "wiki.example.com"
+                    destinations: [{"type":"public","uri":"wiki.example.com"}]
+                    policies: [{"decision":"allow","include":[{"email":{"email":"bob@example.com"}},{"email_domain":{"domain":"example.org"}}],"name":"kflare.dev/login","precedence":1,"session_duration":""},{"id":"<ID of AccessPolicy default/staff>","precedence":2}]
+                    type: "self_hosted"
+            + wiki.example.com is new, behind a login
+                  only the users that its policies name can log in
+            + @example.org gains wiki.example.com
+            + bob@example.com gains wiki.example.com
+            Plan: 3 to create, 2 to change, 0 to delete, 1 to update in Kubernetes only (2)
+        "#]].assert_eq(&said(&plan_of(world, &edit).await));
+        carry_out(world, &edit).await;
+        assert_eq!(Edge::new(&world.kubernetes, &world.cloudflare).visit(WIKI, "/"), Some(Entry::Login));
+        assert!(plan_of(world, &edit).await.is_at_rest());
+    });
+}
+
+#[test]
+fn the_application_is_shown_without_a_cluster() {
+    serving("", false, async |world| {
+        world.crash();
+        let account = world.cloudflare.zones()[0]["account"]["id"].as_str().unwrap().to_owned();
+        let spec = format!("accountID: '{account}', tokenSecretRef: {{name: token, namespace: default}}");
+        let manifests = object(kinds::names::API_VERSION, "CloudflareAccount", "main", &spec)
+            + &tunnel("own")
+            + &class("own")
+            + "---\n{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}\n"
+            + &wiki("bob@example.com").replace("cloudflare-tunnel", "own");
+        let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
+        let application = |findings: &Findings| {
+            assert!(!findings.is_blocked(), "{}", text::changes(findings, Style::default()));
+            let objects = findings.objects.iter();
+            let mut applications = objects.filter(|object| object.member.kind == "AccessApplication");
+            applications.next().unwrap().actions[0].clone()
+        };
+        assert!(matches!(application(&findings), Action::Create(..)));
+
+        apply(
+            world,
+            &(tunnel("own") + &class("own") + &wiki("bob@example.com").replace("cloudflare-tunnel", "own")),
+        );
+        run(world).await;
+        let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
+        assert!(matches!(application(&findings), Action::Assume(_)));
+    });
+}
+
+#[test]
+fn an_edit_of_the_annotation_speaks_of_people() {
+    serving(&wiki("ann@example.com, bob@example.com"), false, async |world| {
+        add_to_dashboard(world, "crm.example.com", &json!({ "email": { "email": "bob@example.com" } }));
+        let edit = Apply(wiki("Ann@example.com, carol@example.com, staff,"));
+        expect![[r#"
+            ~ AccessApplication default/wiki.example.com
+                  policies:
+                    + "<ID of AccessPolicy default/staff>"
+                    ~ {"name":"kflare.dev/login",...}
+                        include:
+                          - {"email":{"email":"bob@example.com"}}
+                          + {"email":{"email":"carol@example.com"}}
+            - bob@example.com loses wiki.example.com, and keeps crm.example.com
+                  an open session can last up to 24h, unless you revoke it in the dashboard
+            + carol@example.com gains wiki.example.com
+            + me@example.com gains wiki.example.com, and keeps shop.example.com
+            Plan: 0 to create, 1 to change, 0 to delete (2)
+        "#]]
+        .assert_eq(&said(&plan_of(world, &edit).await));
+    });
+}
+
+#[test]
+fn no_mode_deletes_the_application_of_a_route_that_stays() {
+    let route = wiki("bob@example.com");
+    serving(&route, false, async |world| {
+        world.crash();
+        let renamed = route.replace("name: wiki,", "name: docs,");
+        let created = format!("{}=login", kinds::names::CREATED_FOR);
+        for question in [
+            Ask { prune: Some("app=wiki"), ..Ask::apply(&route) },
+            Ask { prune: Some("app=wiki"), ..Ask::apply(&renamed) },
+            Ask { prune: Some(&created), ..Ask::apply(&route) },
+            Ask { all: true, ..Ask::apply("") },
+        ] {
+            let findings = ask(world, question).await.unwrap();
+            let said = said(&findings);
+            assert!(findings.counts().calls == 0 && !findings.is_blocked(), "{question:?}\n{said}");
+            assert!(
+                !said.contains("AccessApplication") && findings.visitors.view.people.is_empty(),
+                "{said}"
+            );
+        }
+    });
+}
+
+#[test]
+fn the_application_is_deleted_with_its_last_route() {
+    let route = wiki("bob@example.com");
+    serving(&route, false, async |world| {
+        let mut deleted = plan_of(world, &Delete(route.clone())).await;
+        world.crash();
+        let mut pruned = ask(world, Ask { prune: Some("app=wiki"), ..Ask::apply("") }).await.unwrap();
+        deleted.refuse_data_loss();
+        pruned.refuse_data_loss();
+        assert_eq!(said(&deleted), said(&pruned));
+        expect![[r#"
+            - AccessApplication default/wiki.example.com
+                  will delete wiki.example.com from Cloudflare
+                  Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
+              wiki.example.com is withdrawn
+                  no manifest asks for it
+            - bob@example.com loses wiki.example.com, and keeps no host
+            Plan: 0 to create, 1 to change, 3 to delete (2)
+        "#]].assert_eq(&said(&deleted));
+    });
+}
