@@ -111,6 +111,10 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         Write::Prepare => match label(act, part) {
             Some(id) if !adopts(act) => Action::Claim(id),
             Some(id) if overlay.assumed.contains(&part.member) => Action::Assume(id),
+            // The dry run has created this resource itself, such as the application of a login annotation.
+            Some(id) if !overlay.has_cluster && !overlay.named.contains_key(&part.member) => {
+                Action::Assume(id)
+            }
             Some(id) => Action::Adopt(id),
             None => Action::Metadata(marks(act)),
         },

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use kinds::table::Scope;
+use kinds::{Key, names};
 use plan::MemberId;
 use plan::model::access::selects;
 use serde_json::Value;
@@ -48,8 +48,10 @@ impl<'c> Layer<'c> {
             has_match |= is_selected;
             is_selected && !defined.contains(&(kind.to_owned(), key.clone()))
         };
+        // The application of a login annotation has no manifest, and goes only with its routes.
+        let applied = self.overlay.before.iter().filter(|(_, resource)| !names::is_login(&resource.metadata));
         let resources =
-            self.overlay.before.iter().filter(|(id, it)| is_pruned(id.kind, &id.key, &it.metadata.labels));
+            applied.filter(|(id, resource)| is_pruned(id.kind, &id.key, &resource.metadata.labels));
         let resources: Vec<MemberId> = resources.map(|(id, _)| id.clone()).collect();
         for member in resources {
             self.end(&member, Location::PRUNED);
