@@ -52,7 +52,9 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
                   "message": "no AccessApplication covers it"
                 }
               ],
+              "people": [],
               "policies": [],
+              "sessionSeconds": null,
               "unjudgedHosts": [],
               "unjudgedRules": [],
               "unread": []
@@ -87,6 +89,7 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
         expect![[r#"
             + admin.example.com is new, behind a login
                   only the users that its policies name can log in
+            + me@example.com gains admin.example.com
             Plan: 4 to create, 2 to change, 0 to delete (2)
         "#]]
         .assert_eq(&view(&findings));
@@ -233,6 +236,7 @@ fn a_worker_leaves_a_placeholder_behind_and_a_record_goes_with_its_login() {
         expect![[r#"
               shop.example.com is withdrawn
                   no manifest asks for it
+            - me@example.com loses shop.example.com, and keeps no host
             Plan: 0 to create, 0 to change, 3 to delete (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Delete(application() + &placeholder + &route)).await));

@@ -97,6 +97,21 @@ fn a_group_and_the_own_policies_of_an_application_show_what_differs() {
             // Scripts still get both values.
             assert!(json::render(&findings)["objects"].to_string().contains("user7"));
         }
-        expect![[r#""#]].assert_eq(&shown);
+        expect![[r#"
+            ~ AccessGroup default/all  a.yaml:2
+                  include:
+                    - {"email":{"email":"bob@example.com"}}
+                    + {"email":{"email":"carol@example.com"}}
+            ~ AccessApplication default/wiki  a.yaml:4
+                  policies:
+                    + {"approval_groups":[],"approval_required":false,"decision":"deny","exclude":[],"include":[{"geo":{"country_code":"AQ"}}],"isolation_required":false,"name":"Blocked","purpose_justification_prompt":null,"purpose_justification_required":false,"require":[],"session_duration":""} at position 1
+                    ~ {"name":"Editors",...}
+                        include:
+                          - {"email":{"email":"bob@example.com"}}
+                          + {"email":{"email":"carol@example.com"}}
+            ~ AccessApplication default/wiki  a.yaml:2
+                  policies:
+                    ~ {"name":"Editors",...} moves from position 1 to 2
+        "#]].assert_eq(&shown);
     });
 }

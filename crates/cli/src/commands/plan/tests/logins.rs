@@ -8,7 +8,7 @@ use super::super::gate::{FailOn, failures};
 use super::audiences::view;
 use super::people::add_to_dashboard;
 use super::visitors::Edit::{Apply, Delete};
-use super::visitors::{HOST, carry_out, class, ingress, object, plan_of, serving, tunnel};
+use super::visitors::{HOST, carry_out, class, ingress, object, plan_of, serve, serving, tunnel};
 use super::*;
 
 const WIKI: &str = "wiki.example.com";
@@ -70,11 +70,9 @@ fn the_application_is_shown_without_a_cluster() {
         };
         assert!(matches!(application(&findings), Action::Create(..)));
 
-        apply(
-            world,
-            &(tunnel("own") + &class("own") + &wiki("bob@example.com").replace("cloudflare-tunnel", "own")),
-        );
-        run(world).await;
+        world.start();
+        serve(world, &wiki("bob@example.com")).await;
+        world.crash();
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
         assert!(matches!(application(&findings), Action::Assume(_)));
     });

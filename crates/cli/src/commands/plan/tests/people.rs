@@ -134,13 +134,11 @@ fn a_host_that_comes_or_goes_lists_only_the_people_whom_it_names() {
             Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only (2)
               wiki.example.com is withdrawn
                   no manifest asks for it
-            - ann@example.com loses wiki.example.com, and keeps no host
-            - bob@example.com loses wiki.example.com, and keeps no host
             - guest@example.com loses wiki.example.com, and keeps no host
             Plan: 0 to create, 1 to change, 3 to delete (2)
             ! wiki.example.com/admin goes down
                   Access (AccessApplication default/admin): cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation kflare.dev/access or the address of the route's application
-            - bob@example.com loses wiki.example.com/admin, and keeps wiki.example.com
+            - bob@example.com loses wiki.example.com/admin, and keeps docs.example.com and wiki.example.com
             - guest@example.com loses wiki.example.com/admin, and keeps wiki.example.com
                   an open session can last up to 24h, unless you revoke it in the dashboard
             Plan: 1 to create, 0 to change, 0 to delete; 1 host goes down (2)

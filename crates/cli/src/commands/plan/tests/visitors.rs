@@ -407,7 +407,9 @@ fn the_view_is_in_every_format_and_has_the_hosts_that_were_made_in_the_dashboard
               ],
               "failures": [],
               "otherChanges": [],
+              "people": [],
               "policies": [],
+              "sessionSeconds": null,
               "unjudgedHosts": [],
               "unjudgedRules": [],
               "unread": []
