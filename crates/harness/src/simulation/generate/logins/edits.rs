@@ -277,7 +277,11 @@ impl Cluster {
         let line = match self.below(6) {
             0 | 1 => policy("late", "allow", &["lee@partner.example"]),
             2 => "delete accesspolicy/late".to_owned(),
-            3 => policy("staff", "bypass", &[]),
+            3 => {
+                // A bypass issues no token, so the routes are closed until their logins have dropped the policy.
+                self.base.line("start");
+                policy("staff", "bypass", &[])
+            }
             4 => policy("staff", "allow", &["sam@partner.example"]),
             _ => policy("staff", "allow", &STAFF),
         };
