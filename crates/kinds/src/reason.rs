@@ -361,8 +361,8 @@ reasons! {
     UnknownAnnotation => None,
     /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
     /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations. Also used
-    /// for an `http-host-header` that is not a host, for an annotation or a filter of a DNSPublisher that has no effect, and
-    /// for an adoption annotation on a tenant's route.
+    /// for an `http-host-header` that is not a host, for an annotation or a filter of a DNSPublisher that has no effect,
+    /// for an adoption annotation on a tenant's route, and for a login that works, but not as `kflare.dev/login` says.
     AnnotationNotEnforced => None,
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.
@@ -435,7 +435,7 @@ reasons! {
     FieldConflict => Wait,
     /// A host belongs to another namespace. Ask that namespace
     /// to list yours in the annotation `kflare.dev/allowed-namespaces`. Also an Event on a route, which gets no new rule for
-    /// that host.
+    /// that host. For the application of `kflare.dev/login`: another application covers its host.
     HostNotAllowed => Wait,
     /// Event on an Ingress: a host is outside `--domain-filter`, so it gets no rule and no DNS record. Use another
     /// host, or add its domain to the flag.

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use futures::{StreamExt, stream};
 use kinds::hooks::dns_record::has_secret;
+use kinds::json::text;
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::upload::HIDDEN;
 use kinds::{Kind, Resource, names};
@@ -18,6 +19,7 @@ use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, State, ZONE};
 use super::read::CONCURRENT_READS;
+use crate::cloudflare::objects;
 use crate::cluster::{ClusterError, list};
 
 /// The most zones that are searched for the registry, besides those that are exported.
@@ -85,7 +87,7 @@ async fn withheld_by_cluster(client: &Client, server: &str, account: &str) -> Op
     }
     // The CRDs of an early release lack this kind.
     for application in all(applications).await.unwrap_or_default().into_iter().map(Resource::from) {
-        if names::is_login(&application.metadata) {
+        if names::is_login(application) {
             withheld.logins.extend(ids(applications, &application));
         }
     }
@@ -107,11 +109,19 @@ async fn registry_records(
     let (Some(kind), true) = (kinds::kind(RECORD), inventory.registry.is_empty()) else {
         return inventory.registry.clone();
     };
-    let is_unread =
-        |object: &&Object| object.kind().name == ZONE && (object.state == State::Unselected || !has_records);
-    let zones = inventory.objects.iter().filter(is_unread).take(ZONES_SEARCHED_MAX);
-    let search = async |zone: &Object| {
-        let (request, paging) = ObjectList::all(kind, account, zone.id()).pop()?.request()?;
+    let mut zones = Vec::new();
+    if has_records {
+        let is_unread = |object: &&Object| object.kind().name == ZONE && object.state == State::Unselected;
+        zones.extend(inventory.objects.iter().filter(is_unread).map(|zone| zone.id().to_owned()));
+    } else if let Some(list) =
+        kinds::kind(ZONE).and_then(|zone| ObjectList::all(zone, account, account).pop())
+    {
+        let listed = objects(reader, &list).await.unwrap_or_default();
+        zones.extend(listed.iter().map(|zone| text(zone, "id").to_owned()));
+    }
+    zones.truncate(ZONES_SEARCHED_MAX);
+    let search = async |zone: String| {
+        let (request, paging) = ObjectList::all(kind, account, &zone).pop()?.request()?;
         let request =
             request.query("type", "TXT").query("name.contains", format!(".{}.", names::REGISTRY_LABEL));
         Some(Vec::from_iter(reader.list(&request, paging?).await.ok()?.iter()))

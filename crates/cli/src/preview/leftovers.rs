@@ -125,7 +125,7 @@ pub(crate) async fn leaving(
 fn logins(world: &World) -> Vec<Resource> {
     let applications = world.objects.iter().filter(|(kind, _)| kind.name == APPLICATION_KIND);
     let applications = applications.map(|(_, application)| application);
-    applications.filter(|login| is_login(&login.metadata) && !is_paused(login)).cloned().collect()
+    applications.filter(|login| is_login(login) && !is_paused(login)).cloned().collect()
 }
 
 /// The Gateways of routes that stay, such as paused ones. Those may get their hosts from a listener.

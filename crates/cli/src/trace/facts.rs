@@ -21,7 +21,7 @@ use crate::flags::controllers::Controller;
 
 pub(crate) fn declared(snapshot: &Snapshot) -> Declared {
     let config = &snapshot.installation.config;
-    let scope = WatchScope { namespaces: config.scope.namespaces.clone(), has_selector: false };
+    let scope = WatchScope { namespaces: config.scope.namespaces.clone(), ..WatchScope::default() };
     let resources = snapshot.objects.iter().filter_map(|((kind, key), resource)| {
         ResourceFacts::of(kinds::kind(kind)?, key, resource).map(Arc::new)
     });

@@ -208,10 +208,12 @@ const LABEL_BYTES_MAX: usize = 63;
 /// Starts the label of a name that no label can hold. A hash of the name follows.
 pub(crate) const HASHED_LABEL: &str = "hash.";
 
-/// Whether a resource is the AccessApplication of the annotation [`LOGIN`].
+/// Whether a resource is the AccessApplication of the annotation [`LOGIN`]. A user's copy of one may have kept the label, but is
+/// not named after its host.
 #[must_use]
-pub fn is_login(metadata: &crate::resource::Meta) -> bool {
-    metadata.labels.get(CREATED_FOR).is_some_and(|value| value == CREATED_FOR_LOGIN)
+pub fn is_login(resource: &crate::Resource) -> bool {
+    resource.label(CREATED_FOR) == Some(CREATED_FOR_LOGIN)
+        && resource.spec["domain"] == resource.metadata.name
 }
 
 /// The value of the label that stores a Cloudflare ID.

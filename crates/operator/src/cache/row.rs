@@ -151,7 +151,7 @@ impl Row {
             has_managed: plan::model::snapshot::has_managed(kind, resource),
             role: role(kind, resource),
             takes: resource.annotation(names::TAKE_FROM).is_some(),
-            is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(&resource.metadata),
+            is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(resource),
             created: resource.metadata.creation_timestamp,
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
             config_maps: inputs(table::Source::ConfigMap).collect(),

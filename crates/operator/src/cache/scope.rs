@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::json::{items, text};
 use kinds::{Kind, Resource};
 use kube::core::{ApiResource, DynamicResourceScope, PartialObjectMeta};
 use kube::{Api, Client};
@@ -42,7 +43,16 @@ impl Scope {
     }
 
     pub(crate) fn for_routing(&self) -> WatchScope {
-        WatchScope { namespaces: self.namespaces.clone(), has_selector: !self.selector.is_null() }
+        let equal =
+            self.selector["matchLabels"].as_object().into_iter().flatten().map(|(key, _)| key.as_str());
+        let others =
+            items(&self.selector, "matchExpressions").iter().map(|expression| text(expression, "key"));
+        let selector_keys = equal.chain(others).map(str::to_owned).collect();
+        WatchScope {
+            namespaces: self.namespaces.clone(),
+            has_selector: !self.selector.is_null(),
+            selector_keys,
+        }
     }
 
     /// Returns the namespaces whose Secrets are watched, given `--secret-namespaces`. Empty means all.

@@ -160,9 +160,7 @@ pub fn is_retained(kind: &Kind, resource: &Resource, default: Deletion) -> bool 
         _ if kind.traits().has_settings => true,
         Some(policy) => policy == "retain",
         // A login that stayed would keep its host from becoming public, and from getting a new one.
-        None => {
-            is_adopted(kind, resource) || default == Deletion::Retain && !names::is_login(&resource.metadata)
-        }
+        None => is_adopted(kind, resource) || default == Deletion::Retain && !names::is_login(resource),
     }
 }
 

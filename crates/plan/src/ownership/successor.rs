@@ -277,7 +277,7 @@ pub(crate) fn ensure_grace_is_over(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let deleted = member.object.metadata.deletion_timestamp.unwrap_or(now);
     let left = grace.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default());
     // The application of a login annotation is deleted only after the grace period of its routes.
-    if left.is_zero() || names::is_login(&member.object.metadata) || owned(snapshot, id, member).is_none() {
+    if left.is_zero() || names::is_login(&member.object) || owned(snapshot, id, member).is_none() {
         return Ok(());
     }
     let message = format!(

@@ -97,7 +97,7 @@ impl Policies {
                 .map(|entry| Reference::read(entry, "identityProviderRef", namespace))
                 .collect(),
             session: session(&application.spec),
-            are_from_route: names::is_login(&application.metadata),
+            are_from_route: names::is_login(application),
         }
     }
 }

@@ -107,7 +107,7 @@ impl Needs {
                     }
                 }
                 if owner.annotation(names::LOGIN).is_some() {
-                    needs.add_login(&token, writes, id.0);
+                    needs.add_login(&token, writes);
                 }
             }
         }
@@ -125,10 +125,10 @@ impl Needs {
     }
 
     /// Adds what the application needs that kflare creates for a route.
-    fn add_login(&mut self, token: &str, writes: bool, user: &'static str) {
-        self.add_kind(token, APPLICATION_KIND, writes, ACCOUNT, user);
+    fn add_login(&mut self, token: &str, writes: bool) {
+        self.add_kind(token, APPLICATION_KIND, writes, ACCOUNT, APPLICATION_KIND);
         if let Some(team_name) = kinds::kind(APPLICATION_KIND).and_then(|kind| kind.parent_read) {
-            self.add(token, team_name.permission, false, ACCOUNT, user);
+            self.add(token, team_name.permission, false, ACCOUNT, APPLICATION_KIND);
         }
     }
 

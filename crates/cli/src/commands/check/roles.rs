@@ -70,7 +70,7 @@ impl Check {
         let objects = self.snapshot.objects.iter();
         let with_login = objects.filter(|((kind, _), object)| match RouteSource::of(kind) {
             Some(_) => object.annotation(names::LOGIN).is_some(),
-            None => names::is_login(&object.metadata),
+            None => names::is_login(object),
         });
         with_login.map(|((_, key), _)| key.namespace.to_string()).collect()
     }

@@ -82,8 +82,8 @@ pub struct UninstallArguments {
 
 const EXAMPLES: &str = "\
 Removes what kflare created for Ingresses and Gateways on the default tunnel and on every Tunnel that a class uses:
-first the tunnel rules and DNS records, then the finalizers, then cloudflared and its Secrets, then the logins of
-kflare.dev/login and the Tunnels that it created for Gateways. It removes only objects that kflare provably manages.
+first the tunnel rules and DNS records, then the finalizers, then cloudflared and its Secrets, then the logins and
+Tunnels that it created for routes and Gateways. It removes only objects that kflare provably manages.
 The default tunnel, other tunnels, the hosts of paused objects and unmanaged DNS records are kept. With --owner-id, so
 is whatever another cluster holds, and this cluster's records are removed from the ownership registry.
 

@@ -8,8 +8,10 @@ mod arguments;
 mod default_tunnel;
 mod finalizers;
 mod gateways;
+#[cfg(test)]
+pub(crate) mod login_tests;
 mod removals;
-pub(crate) mod resources;
+mod resources;
 #[cfg(test)]
 mod tests;
 

@@ -115,7 +115,7 @@ pub(super) fn unmanaged<'w>(spec: &Value, wire: &'w Value) -> impl Iterator<Item
 pub(super) fn blocks(&FieldUpdate { resource, wire, is_adoption, .. }: &FieldUpdate<'_>) -> Option<String> {
     let spec = &resource.spec;
     let has_own = applied(spec).is_some() || resource.applied_fields().contains(OWN);
-    let manages_own = !is_adoption && (has_own || names::is_login(&resource.metadata));
+    let manages_own = !is_adoption && (has_own || names::is_login(resource));
     if let Some(policy) = unmanaged(spec, wire).next().filter(|_| !manages_own) {
         return Some(format!(
             "the policy {} exists only within this application, and an update would destroy it; copy it from \

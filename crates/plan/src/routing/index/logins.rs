@@ -68,9 +68,9 @@ impl Index {
                 all.entry(request.application.clone()).or_default().asking.push((request, routed));
             }
         }
-        let mut by_host = BTreeMap::<&str, Vec<&Key>>::new();
-        for (key, ..) in self.created_applications() {
-            by_host.entry(&key.name).or_default().push(key);
+        let mut by_host = BTreeMap::<&str, Vec<(&Key, &Created)>>::new();
+        for (key, _, created) in self.created_applications() {
+            by_host.entry(&key.name).or_default().push((key, created));
             all.entry(key.clone()).or_default();
         }
         for routed in &view.exposed {
@@ -83,10 +83,10 @@ impl Index {
                     continue;
                 }
                 let route = routed.exposed.claimant(host);
-                let relies = self.relies_on_login(&routed.exposed, exposure, host);
-                for key in keys {
+                for (key, created) in keys {
+                    let is_listed = route.key.namespace == key.namespace && created.lists(&route.key);
                     let routes = all.entry((*key).clone()).or_default();
-                    if !relies {
+                    if !self.relies_on_login(&routed.exposed, exposure, host, is_listed) {
                         routes.others.insert(&route.key);
                     } else if routes.relying.last().is_none_or(|(last, _)| *last != route) {
                         routes.relying.push((route, &routed.exposed));
@@ -102,8 +102,8 @@ impl Index {
         all
     }
 
-    /// Whether a path that does not ask for its host's login must keep it all the same.
-    fn relies_on_login(&self, exposed: &Exposed, exposure: &Exposure, host: &str) -> bool {
+    /// Whether a path that does not ask for its host's login must keep it all the same. `is_listed` means that its route has asked.
+    fn relies_on_login(&self, exposed: &Exposed, exposure: &Exposure, host: &str, is_listed: bool) -> bool {
         let route = &exposed.claimant(host).key;
         let is_frozen =
             matches!(exposed.standing, RouteState::Held(HoldReason::Paused | HoldReason::BadAnnotation));
@@ -118,7 +118,7 @@ impl Index {
         };
         match declared(&own) {
             Some(requirement) => !matches!(requirement, Ok(Required::Named(_))),
-            None if has_application || own.annotation(PUBLIC) == Some("true") => false,
+            None if has_application && !is_listed || own.annotation(PUBLIC) == Some("true") => false,
             None => !self.watched.topology.applications.iter().flat_map(BTreeMap::values).any(is_bypassed),
         }
     }
@@ -143,12 +143,7 @@ impl Index {
                 continue;
             };
             for (route, exposed) in routes.relying {
-                let is_checked =
-                    |path: &Exposure| path.is_protected && path.host.as_deref() == Some(&key.name);
-                if route.key.namespace == key.namespace
-                    && created.lists(&route.key)
-                    && !exposed.named().iter().any(is_checked)
-                {
+                if route.key.namespace == key.namespace && created.lists(&route.key) {
                     let check = (key.name.to_string(), application.check.clone().ok());
                     checks.entry(exposed.route.key.clone()).or_default().push(check);
                 }
@@ -160,7 +155,9 @@ impl Index {
                 for exposure in exposed.exposures.iter_mut().filter(|path| path.host.as_ref() == Some(host)) {
                     exposure.protect(check.clone());
                 }
-                exposed.access.get_or_insert_default().checks.insert(Some(host.clone()), check.clone());
+                let access = exposed.access.get_or_insert_default();
+                access.checks.insert(Some(host.clone()), check.clone());
+                access.refusals.retain(|refusal| check.is_none() || refusal.host != *host);
             }
         }
     }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use kinds::json::text;
 use kinds::names::{LOGIN_ROUTES, is_login};
-use kinds::{Key, Resource};
+use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
 use super::exposure::RouteIdentity;
@@ -40,17 +40,20 @@ pub(crate) struct Created {
     pub(crate) spec: u64,
     /// The entries of [`LOGIN_ROUTES`].
     pub(crate) routes: BTreeSet<String>,
-    /// The message of its Ready condition, if that is false and it has no audience tag.
+    /// The message of its Ready condition, if that is false. An outage of Cloudflare counts only until it has an audience tag.
     pub(crate) problem: Option<String>,
     pub(crate) is_deleting: bool,
 }
 
 impl Created {
     pub(crate) fn of(application: &Resource) -> Option<Self> {
-        if !is_login(&application.metadata) {
+        if !is_login(application) {
             return None;
         }
-        let has_failed = application.ready() == Some("False") && application.status_str("/aud").is_none();
+        let is_outage =
+            application.has_reason(Reason::APIError) || application.has_reason(Reason::RateLimited);
+        let has_failed =
+            application.ready() == Some("False") && !(is_outage && application.status_str("/aud").is_some());
         let problem = application.condition().filter(|ready| has_failed && ready["message"].is_string());
         let routes = application.annotation(LOGIN_ROUTES).into_iter().flat_map(|list| list.split(','));
         Some(Self {

@@ -89,6 +89,8 @@ pub struct WatchScope {
     pub namespaces: BTreeSet<String>,
     /// Whether a label selector may hide Tunnels. It does not apply to routes.
     pub has_selector: bool,
+    /// The labels that it reads.
+    pub selector_keys: BTreeSet<String>,
 }
 
 impl WatchScope {

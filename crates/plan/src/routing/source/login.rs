@@ -28,7 +28,7 @@ pub(super) fn parse(route: &Meta) -> Option<(Admitted, Vec<String>)> {
     if route.raw_annotation(PUBLIC) == Some("true") {
         mistakes.push(format!("the route has both annotation {LOGIN} and {PUBLIC}; remove one"));
     }
-    for item in items {
+    for item in &items {
         if let Err(problem) = add(&mut admitted, item) {
             mistakes.push(mistake(item, &problem));
         }
@@ -50,17 +50,16 @@ pub(crate) fn mistake(item: &str, problem: &str) -> String {
 }
 
 /// Splits a value into its items. A space separates too, because YAML can fold a line break into one.
-fn items(value: &str) -> Vec<&str> {
+fn items(value: &str) -> Vec<String> {
     let mut items = Vec::new();
-    for part in value.split([',', '\n']).map(str::trim) {
-        let words = Vec::from_iter(part.split_whitespace());
-        // Read as two items, `bob @example.com` would admit the whole domain.
-        let may_be_one_address =
-            words.windows(2).any(|pair| !pair[0].contains('@') && pair[1].starts_with('@'));
-        if may_be_one_address {
-            items.push(part);
-        } else {
-            items.extend(words);
+    for part in value.split([',', '\n']) {
+        let mut words = part.split_whitespace().peekable();
+        while let Some(word) = words.next() {
+            // Read as two items, `bob @example.com` would admit the whole domain.
+            match words.next_if(|next| next.starts_with('@') && !word.contains(['@', '/'])) {
+                Some(domain) => items.push(format!("{word} {domain}")),
+                None => items.push(word.to_owned()),
+            }
         }
     }
     items
@@ -147,6 +146,7 @@ mod tests {
             assert!(mistakes.len() == 1 && mistakes[0].starts_with(&format!("{item:?}")), "{mistakes:?}");
         }
         assert!(parsed(" , ").1[0].contains("is empty"));
+        assert_eq!(parsed("bob@example.com staff @example.org").0, parsed("bob@example.com").0);
         assert!(parsed("bob@gmail.com").1.is_empty());
     }
 

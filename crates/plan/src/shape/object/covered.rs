@@ -10,7 +10,7 @@ use crate::limits::POLL_INTERVAL_MIN;
 use crate::model::{Hold, Member};
 
 pub(super) fn applies(member: &Member) -> bool {
-    member.kind.name == APPLICATION_KIND && is_login(&member.object.metadata)
+    member.kind.name == APPLICATION_KIND && is_login(&member.object)
 }
 
 /// Notes the address of another application that covers the member's host.

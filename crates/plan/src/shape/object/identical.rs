@@ -25,7 +25,7 @@ fn candidate<'m>(
         && !policy::is_observed(member)
         // kflare chose this name, so an equal object belongs to another cluster.
         && !member.object.metadata.labels.contains_key(kinds::names::gateway::TUNNEL_LABEL)
-        && !kinds::names::is_login(&member.object.metadata);
+        && !kinds::names::is_login(&member.object);
     let found = member.found.seen().filter(|_| applies)?;
     let mut equal = found.iter().filter(|object| full_key(member, object, &context.parents) == desired.key);
     let is_free = |object: &&Value| {

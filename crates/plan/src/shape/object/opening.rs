@@ -37,7 +37,7 @@ pub(super) fn next_configuration(member: &Member, tunnel: &str) -> Option<Value>
 /// routes could not confirm that deletion.
 pub(super) fn problem(member: &Member, opened: &Opened) -> Option<String> {
     let routes = &member.host_owners.routes;
-    let is_released = names::is_login(&member.object.metadata)
+    let is_released = names::is_login(&member.object)
         && routes.found().is_some_and(|routes| !routes.relies_on(&member.object.key()));
     match routes {
         _ if is_released && opened.is_only_records => None,

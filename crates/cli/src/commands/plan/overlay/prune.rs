@@ -49,7 +49,7 @@ impl<'c> Layer<'c> {
             is_selected && !defined.contains(&(kind.to_owned(), key.clone()))
         };
         // The application of a login annotation has no manifest, and goes only with its routes.
-        let applied = self.overlay.before.iter().filter(|(_, resource)| !names::is_login(&resource.metadata));
+        let applied = self.overlay.before.iter().filter(|(_, resource)| !names::is_login(resource));
         let resources =
             applied.filter(|(id, resource)| is_pruned(id.kind, &id.key, &resource.metadata.labels));
         let resources: Vec<MemberId> = resources.map(|(id, _)| id.clone()).collect();

@@ -62,19 +62,19 @@ impl<'a, 'c> Planner<'a, 'c> {
             (Some(application), Some(created)) => {
                 self.warn_of_remaining(key, application, created, routes);
                 match agreement {
-                    _ if created.is_deleting => self.explain(key, application, agreement.as_ref()),
                     Some(agreement) => {
-                        self.explain(key, application, Some(&agreement));
+                        self.explain(key, application, &agreement);
                         self.update(key, application, created, &agreement, routes);
                     }
-                    None => self.delete_if_unneeded(key, created, routes),
+                    None if created.is_deleting => {}
+                    None => self.delete_if_unneeded(key, application, created, routes),
                 }
             }
             (Some(_), None) => {
                 let why = format!(
                     "{APPLICATION_KIND} {key} is not one that kflare has created; name it in annotation {ACCESS} in place of {LOGIN}, or delete it"
                 );
-                self.close_all(agreement.as_ref(), &why);
+                agreement.iter().for_each(|agreement| self.close_all(agreement, &why));
             }
             (None, _) => agreement.iter().for_each(|agreement| self.create(key, agreement)),
         }
@@ -100,8 +100,7 @@ impl<'a, 'c> Planner<'a, 'c> {
         Some(Agreement { request, routed, routes: agreeing })
     }
 
-    fn close_all(&mut self, agreement: Option<&Agreement<'_>>, why: &str) {
-        let Some(Agreement { request, routed, routes }) = agreement else { return };
+    fn close_all(&mut self, Agreement { request, routed, routes }: &Agreement<'_>, why: &str) {
         if !routed.exposed.is_paused() {
             routes.iter().for_each(|route| self.logins.close(route, &request.application.name, why));
         }
@@ -128,7 +127,7 @@ impl<'a, 'c> Planner<'a, 'c> {
         }
         let spec = spec::of(request, self.account_of(routed), self.cx);
         if !spec.mistakes.is_empty() {
-            return spec.mistakes.iter().for_each(|mistake| self.close_all(Some(agreement), mistake));
+            return spec.mistakes.iter().for_each(|mistake| self.close_all(agreement, mistake));
         }
         match self.new.manifest(request, routed, spec.fields) {
             Ok(_) if self.awaits_watch(key) => {}
@@ -138,21 +137,38 @@ impl<'a, 'c> Planner<'a, 'c> {
                     ApplicationWrite { verb: Verb::Create, key: key.clone(), body, routes: routes.clone() };
                 self.logins.writes.push_back(write);
             }
-            Err(Obstacle::Refused(why)) => self.close_all(Some(agreement), &why),
+            Err(Obstacle::Refused(why)) => self.close_all(agreement, &why),
             Err(Obstacle::Pending) => {}
         }
     }
 
-    /// Says why an application does not let its routes' visitors in.
-    fn explain(&mut self, key: &Key, application: &Application, agreement: Option<&Agreement<'_>>) {
-        let account = agreement.and_then(|agreement| self.account_of(agreement.routed));
-        if let Some(problem) = application.created.as_ref().and_then(|created| created.problem.as_ref()) {
-            self.close_all(agreement, &format!("its {APPLICATION_KIND} is not Ready: {problem}"));
-        } else if application.account.as_deref().zip(account).is_some_and(|(own, account)| own != account) {
-            let why =
-                format!("{APPLICATION_KIND} {key} is not in the tunnel's Cloudflare account; delete it");
-            self.close_all(agreement, &why);
+    /// Says why an application does not let its routes' visitors in, or may not follow the annotation.
+    fn explain(&mut self, key: &Key, application: &Application, agreement: &Agreement<'_>) {
+        let account = self.account_of(agreement.routed);
+        let problem = application.created.as_ref().and_then(|created| created.problem.as_ref());
+        match problem {
+            Some(problem) if application.check.is_ok() => {
+                self.advise_all(agreement, &format!("{APPLICATION_KIND} {key} is not Ready: {problem}"));
+            }
+            Some(problem) => {
+                self.close_all(agreement, &format!("its {APPLICATION_KIND} is not Ready: {problem}"))
+            }
+            None if application
+                .account
+                .as_deref()
+                .zip(account)
+                .is_some_and(|(own, account)| own != account) =>
+            {
+                let why =
+                    format!("{APPLICATION_KIND} {key} is not in the tunnel's Cloudflare account; delete it");
+                self.close_all(agreement, &why);
+            }
+            None => {}
         }
+    }
+
+    fn advise_all(&mut self, Agreement { request, routes, .. }: &Agreement<'_>, text: &str) {
+        routes.iter().for_each(|route| self.logins.advise(route, &request.application.name, text.to_owned()));
     }
 
     fn update(
@@ -163,9 +179,6 @@ impl<'a, 'c> Planner<'a, 'c> {
         agreement: &Agreement<'_>,
         routes: &LoginRoutes<'_>,
     ) {
-        if agreement.routed.exposed.is_paused() {
-            return;
-        }
         let (host, spec) = (&key.name, spec::of(agreement.request, application.account.as_deref(), self.cx));
         let effect =
             if spec.fields["policies"] == json!([]) { "nobody can enter" } else { "the other items apply" };
@@ -190,13 +203,24 @@ impl<'a, 'c> Planner<'a, 'c> {
                 "{APPLICATION_KIND} {wildcard} does not apply to host {host:?}, which keeps the login of annotation {LOGIN}; \
                  to use it there, replace that with annotation {ACCESS}"
             );
-            agreement.routes.iter().for_each(|route| self.logins.advise(route, host, text.clone()));
+            self.advise_all(agreement, &text);
         }
         let asking = routes.asking.iter().map(|(request, _)| &request.route.key);
         let former = asking.chain(routes.relying.iter().map(|(route, _)| &route.key));
         let former = former.filter(|route| route.namespace == key.namespace && created.lists(route));
         let listed: BTreeSet<String> = agreement.routes.iter().chain(former).map(route_entry).collect();
-        if (spec_digest(&spec.fields), &listed) != (created.spec, &created.routes) {
+        let is_edited = spec_digest(&spec.fields) != created.spec;
+        if agreement.routed.exposed.is_paused() {
+            let oldest = agreement.request.route.key.member();
+            if is_edited {
+                self.advise_all(
+                    agreement,
+                    &format!(
+                        "the login of host {host:?} stays as it is while {oldest} is paused or observed"
+                    ),
+                );
+            }
+        } else if is_edited || listed != created.routes {
             let body = json!({ "metadata": { "annotations": annotations(&listed) }, "spec": spec.fields });
             self.write(Verb::Patch, key, body, agreement.routes.clone());
         }
@@ -250,19 +274,30 @@ impl<'a, 'c> Planner<'a, 'c> {
     }
 
     /// Deletes an application at once if its routes have given it up, and otherwise after the grace period.
-    fn delete_if_unneeded(&mut self, key: &Key, created: &Created, routes: &LoginRoutes<'_>) {
+    fn delete_if_unneeded(
+        &mut self,
+        key: &Key,
+        application: &Application,
+        created: &Created,
+        routes: &LoginRoutes<'_>,
+    ) {
         let index = &*self.cx.index;
-        if routes.relying.iter().any(|(route, _)| self.stays(&route.key)) {
+        let is_given_up =
+            routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
+        // The user's application gets the object in Cloudflare, so nothing that relies on it is opened.
+        let mut all = index.watched.topology.applications.iter().flatten();
+        let has_successor = is_given_up
+            && all.any(|(other, own)| other.namespace == key.namespace && own.succeeds(application));
+        let relying = if has_successor { &[][..] } else { &routes.relying };
+        if relying.iter().any(|(route, _)| self.stays(&route.key)) {
             return;
         }
         let since = index.memory.logins.unneeded_since.get(key).copied().unwrap_or(self.cx.now);
         self.unneeded_since.insert(key.clone(), since);
         // A deleted route is served until its rules are removed.
-        if !routes.asking.is_empty() || !routes.relying.is_empty() {
+        if !routes.asking.is_empty() || !relying.is_empty() {
             return;
         }
-        let is_given_up =
-            routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
         let until = since + index.settings.rename_grace;
         if self.cx.now < until && !is_given_up && !index.is_preview() {
             self.logins.recheck_at(until);

@@ -54,11 +54,9 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         self.ensure_holds(key)?;
         self.ensure_record_is_of_route(request, routed, tunnel)?;
         self.ensure_none_is_coming(key)?;
-        // The account matches --watch-selector, so its labels make the application match too.
-        let mut labels = BTreeMap::new();
-        if index.watched.topology.scope.has_selector {
-            labels.clone_from(&account.metadata.labels);
-        }
+        // The account matches --watch-selector, so its labels make the application match too. Any other might get it pruned.
+        let mut labels = account.metadata.labels.clone();
+        labels.retain(|label, _| index.watched.topology.scope.selector_keys.contains(label));
         labels.insert(CREATED_FOR.to_owned(), CREATED_FOR_LOGIN.to_owned());
         spec["accountRef"] = json!({ "name": account.metadata.name });
         let metadata = json!({ "namespace": key.namespace, "name": key.name, "labels": labels });
@@ -122,7 +120,10 @@ impl<'a, 'c> NewLogins<'a, 'c> {
             oldest
         });
         let host = application.name.as_str();
-        let stored = self.view.shared_hosts.get(host).and_then(|shared| shared.holder.as_deref());
+        let stored =
+            self.view.shared_hosts.get(host).and_then(|shared| {
+                shared.holder.as_deref().filter(|holder| shared.namespaces.contains(*holder))
+            });
         match stored.or_else(|| Some(oldest_routes.get(host)?.key.namespace.as_str())) {
             Some(holder) if holder == application.namespace => Ok(()),
             Some(holder) => Err(Obstacle::Refused(format!(

@@ -6,7 +6,7 @@ use kinds::names::routing::{APPLICATION_KIND, POLICY_KIND};
 use kinds::{Key, Resource};
 use serde_json::{Value, json};
 
-use crate::model::{Lookup, MemberId, access};
+use crate::model::{Lookup, access};
 use crate::routing::model::account_kind;
 use crate::routing::model::login::LoginRequest;
 use crate::routing::reconcile::UnitContext;
@@ -53,24 +53,22 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
         };
         // A reference without an ID would hold up every other edit, such as the removal of a person.
         let failed = policy.found().filter(|policy| {
-            let is_added = existing.found().is_some() && !current.contains(key);
-            is_added
-                && policy.ready() == Some("False")
-                && cx.resources.external_id(POLICY_KIND, key).is_none()
+            policy.ready() == Some("False") && cx.resources.external_id(POLICY_KIND, key).is_none()
         });
         let used = match (checked, failed) {
             (Err(problem), _) => Err(problem),
             (Ok(()), None) => Ok(key),
-            (Ok(()), Some(policy)) => match former_name(policy, &current, cx) {
-                Some(former)
-                    if !cx.resources.is_going(&MemberId { kind: POLICY_KIND, key: former.clone() }) =>
-                {
-                    Ok(former)
-                }
+            (Ok(()), Some(policy)) => match former_name(policy, cx) {
                 // The deleted policy hands its object over once nothing refers to it.
-                Some(_) => Ok(key),
-                None if denies => Ok(key),
-                None => Err("is a policy that is not Ready; see its Ready condition".to_owned()),
+                Some(former) if former.is_deleting() => Ok(key),
+                former => match current
+                    .iter()
+                    .find(|used| former.as_ref().is_some_and(|former| former.key() == **used))
+                {
+                    Some(former) => Ok(former),
+                    None if denies && existing.found().is_some() => Ok(key),
+                    None => Err("is a policy that is not Ready; see its Ready condition".to_owned()),
+                },
             },
         };
         match used {
@@ -105,12 +103,15 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
     Spec { fields: json!({ "domain": application.name, "policies": policies }), mistakes }
 }
 
-/// Returns the policy among `current` that still has the object of a renamed one.
-fn former_name<'k>(renamed: &Resource, current: &'k [Key], cx: &UnitContext<'_>) -> Option<&'k Key> {
-    let is_same =
-        |other: &Resource| ["name", "decision"].iter().all(|field| other.spec[field] == renamed.spec[field]);
-    let mut neighbours = current.iter().filter(|key| key.namespace == renamed.metadata.namespace);
-    neighbours.find(|key| cx.resources.get(POLICY_KIND, key).found().is_some_and(is_same))
+/// Returns the policy that still has the object of a renamed one.
+fn former_name(renamed: &Resource, cx: &UnitContext<'_>) -> Option<Resource> {
+    let neighbours = cx.resources.all(POLICY_KIND).into_iter().filter(|other| {
+        other.key.namespace == renamed.metadata.namespace
+            && cx.resources.external_id(POLICY_KIND, &other.key).is_some()
+    });
+    let mut neighbours =
+        neighbours.filter_map(|other| cx.resources.get(POLICY_KIND, &other.key).found().cloned());
+    neighbours.find(|other| ["name", "decision"].iter().all(|field| other.spec[field] == renamed.spec[field]))
 }
 
 const BYPASSES: &str = "is a policy with the decision bypass, which skips the login; remove it, and give a public path a route \
