@@ -87,7 +87,7 @@ async fn withheld_by_cluster(client: &Client, server: &str, account: &str) -> Op
     }
     // The CRDs of an early release lack this kind.
     for application in all(applications).await.unwrap_or_default().into_iter().map(Resource::from) {
-        if names::is_login(application) {
+        if names::is_login(&application) {
             withheld.logins.extend(ids(applications, &application));
         }
     }

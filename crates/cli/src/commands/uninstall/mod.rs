@@ -8,12 +8,10 @@ mod arguments;
 mod default_tunnel;
 mod finalizers;
 mod gateways;
-#[cfg(test)]
-pub(crate) mod login_tests;
 mod removals;
 mod resources;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 use std::collections::BTreeSet;
 use std::process::ExitCode;

@@ -1,6 +1,8 @@
 //! Tests `kflare uninstall` against the in-memory Kubernetes and Cloudflare APIs, with the operator stopped: what is
 //! removed, what is kept, and that a second run finishes an interrupted one.
 
+pub(crate) mod logins;
+
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;

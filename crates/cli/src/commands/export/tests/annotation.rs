@@ -7,7 +7,7 @@ const OWN: &str = r#"apply {"apiVersion":"kflare.dev/v1alpha1","kind":"AccessApp
 
 #[test]
 fn the_cluster_or_the_registry_names_the_application_of_an_annotation() {
-    let steps = format!("{OWN}\n{}", crate::commands::uninstall::login_tests::PROTECTED);
+    let steps = format!("{OWN}\n{}", crate::commands::uninstall::tests::logins::PROTECTED);
     with_runner(&steps, async |runner| {
         let applications = async |world: &World, flags, has_cluster| {
             let names = export_beside(world, flags, has_cluster).await.unwrap().names();
