@@ -141,7 +141,7 @@ fn the_application_is_deleted_with_its_last_route() {
                   Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
               wiki.example.com is withdrawn
                   no manifest asks for it
-            - bob@example.com loses wiki.example.com, and keeps no host
+            - bob@example.com loses wiki.example.com, and keeps no login
             Plan: 0 to create, 1 to change, 3 to delete (2)
         "#]].assert_eq(&said(&deleted));
     });
