@@ -74,7 +74,9 @@ fn the_application_is_shown_without_a_cluster() {
         serve(world, &wiki("bob@example.com")).await;
         world.crash();
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
-        assert!(matches!(application(&findings), Action::Assume(_)));
+        // With a registry, the plan can know that the object is this owner's.
+        let action = application(&findings);
+        assert!(matches!(action, Action::Assume(_) | Action::Claim(_)), "{action:?}");
     });
 }
 
