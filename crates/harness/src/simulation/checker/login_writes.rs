@@ -55,7 +55,9 @@ fn is_at(change: &Change, host: &str) -> bool {
 
 /// The last change of each object that exists after these changes.
 fn existing<'c>(changes: impl Iterator<Item = &'c Change>) -> impl Iterator<Item = &'c Change> {
-    // The deletion of a tunnel, which has the ID of its configuration, ends that too.
+    // A tunnel has the ID of its configuration. Its deletion ends that too, but its other changes must not hide it.
+    let changes =
+        changes.filter(|change| change.object != ObjectKind::Tunnel || change.kind == ChangeKind::Delete);
     let last = BTreeMap::from_iter(changes.map(|change| (&change.id, change)));
     last.into_values().filter(|change| change.kind != ChangeKind::Delete)
 }
@@ -63,7 +65,7 @@ fn existing<'c>(changes: impl Iterator<Item = &'c Change>) -> impl Iterator<Item
 /// Reports the first login of a host, if no route asked for it without a mistake.
 fn unasked(facts: &History, routes: &Routes<'_>, login: &Versions) -> Option<String> {
     let (first, host) = (&login.versions[0], text(login.last(), "/spec/domain"));
-    let had_login = facts.changes.iter().any(|change| change.at <= first.at && is_at(change, host))
+    let had_login = facts.changes.iter().any(|change| change.at < first.at && is_at(change, host))
         || facts.of_kind(APPLICATION).any(|other| other.name() == login.name() && other.began() < first.at);
     if had_login || first.author != Author::Client {
         return None;

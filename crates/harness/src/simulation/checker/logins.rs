@@ -83,8 +83,13 @@ pub(in crate::simulation) fn left_behind(world: &World) -> Vec<String> {
             continue;
         }
         let facts = History::of(cluster);
-        let is_own =
-            |host: &str| world.kubernetes.list(APPLICATION).iter().any(|own| own["spec"]["domain"] == host);
+        let is_own = |host: &str| {
+            world
+                .kubernetes
+                .list(APPLICATION)
+                .iter()
+                .any(|own| !is_login(own) && own["spec"]["domain"] == host)
+        };
         for create in facts
             .changes
             .iter()
