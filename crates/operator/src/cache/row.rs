@@ -90,18 +90,6 @@ impl Row {
         resource: &Resource,
         example: &mut Option<Box<[u8]>>,
     ) -> Option<Self> {
-        let secrets = kind.secret.iter().flat_map(|secret| {
-            let token = object::token_place(secret, resource).map(|(key, _)| key);
-            token.into_iter().chain(secret.protected(resource))
-        });
-        let issued = kind.issued.iter().flat_map(|issued| {
-            [Some(issued.wanted(resource)), issued.recorded(resource)].into_iter().flatten()
-        });
-        let inputs = |source| {
-            let inputs = kind.inputs.iter().filter(move |input| input.source == source);
-            inputs.flat_map(|input| input.targets(resource).map(|(_, key)| key))
-        };
-        let secrets = secrets.chain(issued).chain(inputs(table::Source::Secret));
         let ready = resource.ready() == Some("True");
         let is_in_place = ready && resource.observed_generation() == Some(resource.metadata.generation);
         let external = kind.shown_id(resource).map(Arc::<str>::from);
@@ -153,8 +141,8 @@ impl Row {
             takes: resource.annotation(names::TAKE_FROM).is_some(),
             is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(resource),
             created: resource.metadata.creation_timestamp,
-            secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
-            config_maps: inputs(table::Source::ConfigMap).collect(),
+            secrets: secrets(kind, resource).into_iter().collect(),
+            config_maps: inputs(kind, resource, table::Source::ConfigMap).collect(),
             external,
             is_labelled: !is_unlabelled,
             ready,
@@ -165,6 +153,24 @@ impl Row {
             unanswered: CreateIntent::of(resource).filter(|_| is_unlabelled).map(Box::new),
         })
     }
+}
+
+/// The Secrets that a resource reads or writes.
+fn secrets(kind: &'static Kind, resource: &Resource) -> BTreeSet<Key> {
+    let tokens = kind.secret.iter().flat_map(|secret| {
+        let token = object::token_place(secret, resource).map(|(key, _)| key);
+        token.into_iter().chain(secret.protected(resource))
+    });
+    let issued = kind
+        .issued
+        .iter()
+        .flat_map(|issued| [Some(issued.wanted(resource)), issued.recorded(resource)].into_iter().flatten());
+    tokens.chain(issued).chain(inputs(kind, resource, table::Source::Secret)).collect()
+}
+
+fn inputs(kind: &'static Kind, resource: &Resource, source: table::Source) -> impl Iterator<Item = Key> {
+    let inputs = kind.inputs.iter().filter(move |input| input.source == source);
+    inputs.flat_map(|input| input.targets(resource).map(|(_, key)| key))
 }
 
 /// An observer holds nothing, but other resources may have their objects inside a shared one.

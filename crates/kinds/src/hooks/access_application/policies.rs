@@ -135,7 +135,8 @@ pub(super) fn blocks(&FieldUpdate { resource, wire, is_adoption, .. }: &FieldUpd
     }
     let dropped = |(policy, at): (&Value, Option<usize>)| {
         let (at, stored) = (at?, settings(policy));
-        let mut set = POLICY.fields.iter().filter(|it| stored.pointer(it.wire).is_some());
+        let mut set =
+            POLICY.fields.iter().filter(|it| stored.pointer(it.wire).is_some_and(|value| value != ""));
         Some(format!("policies[{at}].{}", set.find(|it| spec["policies"][at].get(it.name).is_none())?.name))
     };
     let field = matched(spec, wire).into_iter().find_map(dropped);

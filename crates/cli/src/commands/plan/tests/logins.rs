@@ -73,6 +73,7 @@ fn the_application_is_shown_without_a_cluster() {
         world.start();
         serve(world, &wiki("bob@example.com")).await;
         world.crash();
+        let manifests = manifests.replace("bob@", "carol@");
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
         // With a registry, the plan can know that the object is this owner's.
         let action = application(&findings);

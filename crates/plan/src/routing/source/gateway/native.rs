@@ -92,7 +92,7 @@ pub(super) fn inherit(route: &mut Meta, gateway: &Meta) {
     }
     // The name of an application is valid only in its own namespace, and a route's own login is no conflict with a default.
     let has_login = route.raw_annotation(LOGIN).is_some();
-    let is_default = |key: &&str| ![ACCESS, LOGIN].contains(key) && !(has_login && *key == PUBLIC);
+    let is_default = |key: &&str| !([ACCESS, LOGIN].contains(key) || has_login && *key == PUBLIC);
     for key in annotations::known().filter(is_default) {
         // Either form on the route overrides both forms on the Gateway.
         if forms(route, key).next().is_none() {
