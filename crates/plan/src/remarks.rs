@@ -17,7 +17,11 @@ use crate::shape;
 pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> Option<String> {
     let live = member.live.seen().unwrap_or(&Value::Null);
     let spec = followed::spec(member).unwrap_or(Cow::Borrowed(&member.object.spec));
-    let remark = (member.kind.hooks.messages.remark)(&spec, live, &context::found_parents(member))
+    // kflare would revert the edit that the hook advises, and the routes have a Warning with the fix.
+    let is_empty_login = names::is_login(&member.object) && kinds::json::items(&spec, "policies").is_empty();
+    let of_kind = || (member.kind.hooks.messages.remark)(&spec, live, &context::found_parents(member));
+    let remark = if is_empty_login { None } else { of_kind() };
+    let remark = remark
         .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
         .or_else(|| registration::remark(member));
     let all = [

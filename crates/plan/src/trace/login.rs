@@ -260,7 +260,17 @@ pub(super) fn of_admission(
         Protection::AsItsPoliciesSay => {}
     }
     if !application.has_policy {
-        health = health.or_worse([State::Warning.because(NO_POLICY)]);
+        if application.gate.policies.are_from_route {
+            let why = format!(
+                "every request is denied, because annotation {} has no valid item; correct it on the route",
+                names::LOGIN
+            );
+            // The application's own status would advise an edit that kflare reverts.
+            health = State::Warning.because(&why);
+            login.unmeetable = Some(why);
+        } else {
+            health = health.or_worse([State::Warning.because(NO_POLICY)]);
+        }
     }
     health = health.or_worse(admission.unmeetable.iter().map(|why| State::Warning.because(why)));
     if health.state == State::Ok {

@@ -11,6 +11,7 @@ use super::facts::{ANY, Facts};
 use super::follow::Follower;
 use super::gate::Answer;
 use super::live::Live;
+use super::login;
 use super::people::Verdict;
 use super::result::{Access, Host, Trace};
 use crate::model::finding::Step;
@@ -20,6 +21,9 @@ use crate::model::finding::Step;
 pub struct Reach {
     /// The hosts with a login that it can or may pass.
     pub hosts: Vec<HostReach>,
+    /// The logins without a public host that it can or may pass, such as those of SaaS products.
+    #[serde(rename = "withoutHost")]
+    pub without_host: Vec<Verdict>,
     /// The hosts whose logins all keep it out.
     pub denied: Vec<String>,
     /// The hosts that need no login at some or all of their paths.
@@ -80,6 +84,10 @@ impl<'l> Logins<'l> {
         let (mut reach, own) = (Reach::default(), BTreeSet::from_iter(self.facts.names()));
         for name in self.hosts() {
             reach.add(&self.follow(name, None), address, own.contains(name));
+        }
+        for application in self.live.iter().flat_map(|live| live.applications_without_host()) {
+            let verdict = login::people(self.facts, &[application], &[], Some(true)).admits(address);
+            reach.without_host.extend((verdict.answer != Answer::No).then_some(verdict));
         }
         reach
     }

@@ -79,7 +79,7 @@ fn sentence(person: &PersonChange, visitors: &Visitors, is_verbose: bool) -> Str
             if !is_complete {
                 parts.push("may keep what could not be read".to_owned());
             } else if !still_enters {
-                parts.push("keeps no login".to_owned());
+                parts.push("keeps no host".to_owned());
             }
             match (person.has_effect(), still_enters) {
                 (true, _) => "",

@@ -12,22 +12,10 @@ use crate::RouteKey;
 use crate::model::Projection;
 use crate::routing::model::login::{Created, LoginRequest};
 use crate::routing::model::{
-    Application, Exposed, Exposure, HoldReason, Moment, Notice, Required, RouteIdentity, RouteState, Wakes,
+    Application, Exposed, Exposure, HoldReason, Notice, Required, RouteIdentity, RouteState, Wakes,
 };
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::ROUTES;
-
-/// What the unit `Logins` remembers.
-#[derive(Debug, Default)]
-pub(crate) struct LoginMemory {
-    /// Whether a route or an application has had a login since the start. Until then, the unit does not run.
-    pub(super) is_used: bool,
-    pub(crate) notices: BTreeMap<RouteKey, Vec<Notice>>,
-    /// Since when no route has needed each application.
-    pub(crate) unneeded_since: BTreeMap<Key, Moment>,
-    /// When each application was created or deleted, until the watch shows a change of it.
-    pub(crate) unseen_writes: BTreeMap<Key, Moment>,
-}
 
 /// The routes of one login.
 #[derive(Debug, Default)]

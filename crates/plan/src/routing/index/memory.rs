@@ -9,7 +9,6 @@ use kinds::Key;
 
 use super::holders::OtherHolders;
 use super::last_sync::{AccountZones, LastRecordsSync, Predicted, Reported};
-use super::logins::LoginMemory;
 use super::mass_removal::PendingRemovals;
 use super::requested::Requests;
 use super::stored_marks::GatewayMarks;
@@ -75,4 +74,16 @@ pub struct Memory {
     pub(crate) first_reconcile: Option<Moment>,
     /// The details that `kflare plan` shows. Only a preview has them, and it never restarts.
     pub(crate) predicted: Option<Predicted>,
+}
+
+/// What the unit `Logins` remembers.
+#[derive(Debug, Default)]
+pub(crate) struct LoginMemory {
+    /// Whether a route or an application has had a login since the start. Until then, the unit does not run.
+    pub(super) is_used: bool,
+    pub(crate) notices: BTreeMap<RouteKey, Vec<Notice>>,
+    /// Since when no route has needed each application.
+    pub(crate) unneeded_since: BTreeMap<Key, Moment>,
+    /// When each application was created or deleted, until the watch shows a change of it.
+    pub(crate) unseen_writes: BTreeMap<Key, Moment>,
 }

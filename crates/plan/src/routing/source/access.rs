@@ -29,7 +29,7 @@ pub(super) fn is_attempt(key: &str) -> bool {
     (has("access")
         || has("login")
         || key.ends_with("/auth")
-        || ["acces", "acess"].iter().any(|part| letters(key).contains(part)))
+        || ["acces", "acess", "login"].iter().any(|part| letters(key).contains(part)))
         && (is_ours()
             || name_of(key)
                 .is_some_and(|(name, has_prefix)| has_prefix && resembles(&name, &["access", "login"])))

@@ -6,7 +6,7 @@ use kinds::Reason;
 use kinds::names::routing::CONFIGURATION_KIND;
 
 use crate::model::MemberId;
-use crate::model::finding::{Impact, Step};
+use crate::model::finding::{Impact, Scope, Step};
 use crate::trace::facts::{Facts, HostFacts};
 use crate::trace::result::{Health, State};
 use crate::trace::rule::{Closed, Rule};
@@ -96,7 +96,10 @@ impl OfRoute {
         let (notices, reports) = (facts.notices(route, host), facts.reports(route, host));
         let health = |report: &&Warning| report.health(host, true);
         let is_unapplied = |report: &&&Warning| {
-            report.finding.step == Step::Route && report.finding.impact == Impact::Unapplied
+            // Only the operator knows that a host's login differs from its annotation.
+            let is_about_login = report.reason == Reason::AnnotationNotEnforced
+                && matches!(report.finding.scope, Scope::Hosts(_));
+            is_about_login || report.finding.step == Step::Route && report.finding.impact == Impact::Unapplied
         };
         let errors = || {
             reports.iter().filter(|report| {

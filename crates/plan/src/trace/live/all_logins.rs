@@ -5,7 +5,7 @@ use kinds::names::routing::APPLICATION_KIND;
 
 use super::state::{Live, Logins, Zone};
 use crate::dns::host::matches_pattern;
-use crate::trace::facts::ANY;
+use crate::trace::facts::{ANY, Application};
 
 impl Live {
     /// The zones of the applications that were read so far, whose records say whether visitors pass them.
@@ -33,6 +33,11 @@ impl Live {
     pub(in crate::trace) fn hosts_of_applications(&self) -> impl Iterator<Item = &str> {
         let addresses = self.logins.values().flat_map(|logins| logins.by_host.values().flatten());
         addresses.map(|address| split(&address.text).0)
+    }
+
+    /// The judged applications that protect no public host.
+    pub(in crate::trace) fn applications_without_host(&self) -> impl Iterator<Item = &Application> {
+        self.logins.values().flat_map(|logins| &logins.without_host).map(|application| &**application)
     }
 
     /// Whether there was a token to ask Cloudflare with.

@@ -423,6 +423,9 @@ impl Logins {
                 // Only a manifest can be advised.
                 is_open_on_purpose: true,
             });
+            if listed.addresses.is_empty() && application.has_policy {
+                self.without_host.push(Arc::clone(&application));
+            }
             for (text, patterns) in listed.addresses {
                 let host = split(&text).0;
                 let all =

@@ -464,7 +464,9 @@ impl Round<'_> {
         };
         let (mut has_policies, mut has_providers) = (false, false);
         let mut rules = Vec::from_iter(logins.directory.groups.values().map(|group| &group.value.rules));
-        for application in logins.applications.values().filter(|one| one.addresses.keys().any(is_wanted)) {
+        let all = logins.applications.values();
+        for application in all.filter(|one| self.wanted.has_all_logins || one.addresses.keys().any(is_wanted))
+        {
             has_providers |= !application.policies.providers.is_empty();
             for listed in &application.policies.listed {
                 match listed {

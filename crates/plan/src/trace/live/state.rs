@@ -170,6 +170,8 @@ pub(super) struct Logins {
     pub(super) organization: Option<Organization>,
     /// The addresses of the judged applications, by their host.
     pub(super) by_host: BTreeMap<String, Vec<JudgedAddress>>,
+    /// The judged applications that protect no public host, such as those of SaaS products and private networks.
+    pub(super) without_host: Vec<Arc<Application>>,
 }
 
 /// The Zero Trust organization of an account.

@@ -192,7 +192,7 @@ fn a_wildcard_login_covers_the_public_hosts_and_a_policy_names_them() {
         .await;
         let edit = Apply(group("you@") + &policy(&ME.replace("me@", "you@")));
         expect![[r#"
-            - me@example.com loses *.example.com, shop.example.com, web.example.com and www.example.com, and keeps no login
+            - me@example.com loses *.example.com, shop.example.com, web.example.com and www.example.com, and keeps no host
                   an open session can last up to 24h, unless you revoke it in the dashboard
             + you@example.com gains *.example.com, shop.example.com, web.example.com and www.example.com
               AccessGroup default/admins changes, and protects *.example.com, web.example.com, www.example.com
@@ -234,7 +234,7 @@ fn a_host_that_is_down_can_become_public_and_its_recovery_is_not_new() {
         expect![[r#"
             ! shop.example.com becomes public
                   its policy "Staff" lets everyone bypass Access
-            - me@example.com is removed, and keeps no login
+            - me@example.com is removed, and keeps no host
               AccessPolicy default/staff changes, and protects shop.example.com
             Plan: 0 to create, 1 to change, 0 to delete; 1 host becomes public (2)
         "#]]
@@ -246,7 +246,7 @@ fn a_host_that_is_down_can_become_public_and_its_recovery_is_not_new() {
             &expect![[r#"
                 ! shop.example.com becomes public
                       its policy "Staff" lets everyone bypass Access
-                - me@example.com is removed, and keeps no login
+                - me@example.com is removed, and keeps no host
                   AccessPolicy default/staff changes, and protects shop.example.com
                 Plan: 0 to create, 2 to change, 0 to delete; 1 host becomes public (2)
             "#]],

@@ -236,7 +236,7 @@ fn a_worker_leaves_a_placeholder_behind_and_a_record_goes_with_its_login() {
         expect![[r#"
               shop.example.com is withdrawn
                   no manifest asks for it
-            - me@example.com loses shop.example.com, and keeps no login
+            - me@example.com loses shop.example.com, and keeps no host
             Plan: 0 to create, 0 to change, 3 to delete (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Delete(application() + &placeholder + &route)).await));

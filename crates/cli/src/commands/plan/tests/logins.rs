@@ -73,7 +73,6 @@ fn the_application_is_shown_without_a_cluster() {
         world.start();
         serve(world, &wiki("bob@example.com")).await;
         world.crash();
-        let manifests = manifests.replace("bob@", "carol@");
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
         // With a registry, the plan can know that the object is this owner's.
         let action = application(&findings);
@@ -144,7 +143,7 @@ fn the_application_is_deleted_with_its_last_route() {
                   Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
               wiki.example.com is withdrawn
                   no manifest asks for it
-            - bob@example.com loses wiki.example.com, and keeps no login
+            - bob@example.com loses wiki.example.com, and keeps no host
             Plan: 0 to create, 1 to change, 3 to delete (2)
         "#]].assert_eq(&said(&deleted));
     });

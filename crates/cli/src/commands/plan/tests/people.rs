@@ -58,7 +58,7 @@ fn a_removed_person_keeps_the_logins_that_the_plan_does_not_touch() {
         let findings = plan_of(world, &Apply(group("ann carol"))).await;
         expect![[r#"
             - bob@example.com loses grafana.example.com and wiki.example.com, and keeps billing.example.com and crm.example.com
-            - dave@example.com loses grafana.example.com and wiki.example.com, and keeps no login
+            - dave@example.com loses grafana.example.com and wiki.example.com, and keeps no host
                   an open session can last up to 720h, unless you revoke it in the dashboard
             + carol@example.com gains grafana.example.com and wiki.example.com
               AccessGroup default/team changes, and protects grafana.example.com, wiki.example.com
@@ -103,14 +103,14 @@ fn a_removal_that_changes_nothing_says_so_and_a_move_to_a_policy_does_not() {
               AccessGroup default/team changes, and protects wiki.example.com
             Plan: 0 to create, 1 to change, 0 to delete (2)
             Plan: 1 to create, 1 to change, 0 to delete (2)
-            - @example.org loses wiki.example.com, and keeps no login
+            - @example.org loses wiki.example.com, and keeps no host
                   an open session can last up to 24h, unless you revoke it in the dashboard
             + ann@example.com is added, but gains no host, and keeps wiki.example.com
             Plan: 0 to create, 1 to change, 0 to delete (2)
-            - ann@example.com loses wiki.example.com, and keeps no login
+            - ann@example.com loses wiki.example.com, and keeps no host
                   an open session can last up to 24h, unless you revoke it in the dashboard
             Plan: 0 to create, 1 to change, 0 to delete (2)
-            - ann@example.com loses wiki.example.com, and keeps no login
+            - ann@example.com loses wiki.example.com, and keeps no host
                   an open session can last up to 24h, unless you revoke it in the dashboard
             Plan: 0 to create, 1 to change, 0 to delete (2)
         "#]]
@@ -134,7 +134,7 @@ fn a_host_that_comes_or_goes_lists_only_the_people_whom_it_names() {
             Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only (2)
               wiki.example.com is withdrawn
                   no manifest asks for it
-            - guest@example.com loses wiki.example.com, and keeps no login
+            - guest@example.com loses wiki.example.com, and keeps no host
             Plan: 0 to create, 1 to change, 3 to delete (2)
             ! wiki.example.com/admin goes down
                   Access (AccessApplication default/admin): cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation kflare.dev/access or the address of the route's application
@@ -183,7 +183,7 @@ fn many_people_and_hosts_are_cut_short() {
         let lines = Vec::from_iter(said.lines().filter(|line| line.starts_with('-')));
         expect![[r#"
             - user99@example.com loses h0.example.com, h1.example.com, h2.example.com, h3.example.com, h4.example.com and 3 more, and keeps crm.example.com
-            - user01@example.com loses h0.example.com, h1.example.com, h2.example.com, h3.example.com, h4.example.com and 3 more, and keeps no login
+            - user01@example.com loses h0.example.com, h1.example.com, h2.example.com, h3.example.com, h4.example.com and 3 more, and keeps no host
             - and 74 more who are removed (--verbose lists them)"#]].assert_eq(&[lines[0], lines[1], lines[25]].join("\n"));
         assert_eq!(json::render(&findings)["visitors"]["people"][98]["loses"][7], "h7.example.com");
     });

@@ -86,6 +86,19 @@ fn answers(report: &UserReport) -> Value {
 }
 
 #[test]
+fn a_login_without_a_host_is_listed_too() {
+    let saas = r#"cf create access-application {"name":"Payroll","type":"saas","policies":["@access-policy/Legacy"]}"#;
+    with_options("", &format!("{}{saas}\n", team()), async |runner| {
+        let world = &runner.world;
+        for (user, is_listed) in [(BOB, true), ("eve@example.com", false)] {
+            let report = asked(world, without_secrets(world), Some(harness::world::TOKEN), user).await;
+            let text = report.render(Page::plain(140));
+            assert_eq!(text.contains(r#"application "Payroll" in the dashboard"#), is_listed, "{text}");
+        }
+    });
+}
+
+#[test]
 fn a_person_is_found_in_the_cluster_and_in_the_dashboard() {
     with_options("", &team(), async |runner| {
         let world = &runner.world;

@@ -61,6 +61,9 @@ impl UserReport {
             .hosts
             .iter()
             .flat_map(rows)
+            .chain(
+                self.reach.without_host.iter().map(|verdict| Row { place: "(no host)".to_owned(), verdict }),
+            )
             .partition(|row| row.verdict.answer == Answer::Depends && row.verdict.through.is_empty());
         let width =
             explained.iter().map(|row| row.place.len()).max().unwrap_or_default().min(NAME_COLUMNS_MAX);
@@ -130,7 +133,7 @@ impl UserReport {
     }
 
     fn verdict(&self) -> String {
-        let Reach { hosts: entered, denied, public, private } = &self.reach;
+        let Reach { hosts: entered, without_host, denied, public, private } = &self.reach;
         let certain = entered.iter().filter(|host| host.answer == Answer::Yes).count();
         let mut text = match entered.len() + denied.len() {
             0 => "Found no host behind a login".to_owned(),
@@ -138,6 +141,9 @@ impl UserReport {
         };
         if entered.len() > certain {
             text += &format!(", and may enter {} more", entered.len() - certain);
+        }
+        if !without_host.is_empty() {
+            text += &format!(". Logins without a host that it can or may pass: {}", without_host.len());
         }
         text += &format!(". Public at some or all paths: {}.", hosts(public.len()));
         if !private.is_empty() {

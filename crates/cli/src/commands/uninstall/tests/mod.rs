@@ -21,8 +21,8 @@ use super::*;
 use crate::commands::plan::tests::unread::{FORBIDDEN, Sweep};
 use crate::manifest;
 
-const CLASS: &str = include_str!("../../../../../../../scenarios/ingress/class.yaml");
-const WEB: &str = include_str!("../../../../../../../scenarios/ingress/web.yaml");
+const CLASS: &str = include_str!("../../../../../../scenarios/ingress/class.yaml");
+const WEB: &str = include_str!("../../../../../../scenarios/ingress/web.yaml");
 
 fn apply(world: &World, text: &str) {
     for manifest in manifest::parse("a.yaml", text).unwrap() {
@@ -212,9 +212,9 @@ fn a_namespace_that_is_gone_is_not_taken_for_an_operator_that_leads() {
 /// Two classes with their Tunnels, and an Ingress of each.
 const TUNNELS: &str = concat!(
     "{apiVersion: v1, kind: Namespace, metadata: {name: edge}}\n---\n",
-    include_str!("../../../../../../../scenarios/ingress/tunnels.yaml"),
+    include_str!("../../../../../../scenarios/ingress/tunnels.yaml"),
     "---\n",
-    include_str!("../../../../../../../scenarios/ingress/classes.yaml"),
+    include_str!("../../../../../../scenarios/ingress/classes.yaml"),
 );
 
 /// A world in which an operator has served these, and is gone.
