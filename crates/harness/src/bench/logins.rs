@@ -85,9 +85,11 @@ async fn first_start(hosts: usize, written: Written) -> Result<Cost, BenchError>
     let mut place = Environment::new(Server::Sandbox).await?;
     // Each application takes a call, so most of the time would be spent waiting for the rate limit.
     place.flags.rate_limit = Some(0);
-    place
-        .cloudflare
-        .set_switches(Switches { rate_limit_header_constant: true, ..place.cloudflare.switches() });
+    place.cloudflare.set_switches(Switches {
+        rate_limit: false,
+        rate_limit_header_constant: true,
+        ..place.cloudflare.switches()
+    });
     ingresses::add_zones(&place.cloudflare);
     let include = json!([{ "emailDomain": { "domain": "example.com" } }]);
     let policy =

@@ -156,7 +156,13 @@ fn of_coverage(context: &Context<'_, '_>, coverage: Coverage<'_>) -> Login {
         Coverage::NoApplication => {
             // The application may have been made in the dashboard.
             let why = "cloudflared answers 403 without an Access token, and no application in this cluster covers the path";
+            let is_diverted =
+                context.way.links.iter().any(|link| link.health.outage == Some(Reason::DNSRecordConflict));
             match closed.or(context.audiences.map(|_| State::Warning.because(why))) {
+                // The requests go to another record's target, so the rule keeps nobody out.
+                Some(problem) if is_diverted => {
+                    Login { link: Some(Step::Access.link("no application", problem)), ..Login::PUBLIC }
+                }
                 Some(problem) => Login::unknown(Step::Access.link("no application", problem)),
                 None => Login::PUBLIC,
             }

@@ -53,8 +53,11 @@ pub(in crate::simulation) fn last_edit(cluster: &World, seed: u64) -> Option<Edi
         return Some(edit);
     }
     let objects = KINDS.iter().flat_map(|kind| cluster.kubernetes.list(kind));
-    let manifests =
-        Vec::from_iter(objects.filter(|object| !is_going(object)).map(|object| manifest_of(&object)));
+    // The application of a login annotation has no manifest.
+    let has_manifest = |object: &Value| {
+        !is_going(object) && object["metadata"]["labels"][kinds::names::CREATED_FOR].is_null()
+    };
+    let manifests = Vec::from_iter(objects.filter(has_manifest).map(|object| manifest_of(&object)));
     (0..DRAWS_MAX).find_map(|_| {
         let before = random.pick(&manifests)?;
         if random.chance(8) {

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::hooks::access_application::{covers, split, unprotected_hosts};
-use kinds::json::items;
+use kinds::json::{as_text, items};
 use kinds::names::PAUSED;
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Key, Reason, Resource};
@@ -68,6 +68,7 @@ pub(crate) struct Application {
     pub(crate) account: Option<String>,
     pub(crate) check: Result<TokenCheck, &'static str>,
     domains: Vec<String>,
+    has_wildcard: bool,
     /// Whether its spec is about to be reconciled for the first time.
     pub(crate) is_pending: bool,
     /// Its `spec.domain`, as long as its status has no object.
@@ -150,6 +151,7 @@ impl Application {
             has_inherited: is_unrecorded && has_label && object.condition().is_some(),
             account: account.map(str::to_owned),
             check,
+            has_wildcard: domains.clone().any(|domain| as_text(domain).contains('*')),
             domains: domains.filter_map(|one| Some(one.as_str()?.to_ascii_lowercase())).collect(),
             is_pending: reported < Some(object.metadata.generation)
                 && !object.is_deleting()
@@ -179,6 +181,13 @@ impl Application {
     pub(crate) fn addresses(&self) -> impl Iterator<Item = (&str, &str)> {
         let all = self.domains.iter().map(|domain| split(domain));
         all.map(|(host, path)| (host, path.trim_end_matches("/*").trim_end_matches('/')))
+    }
+
+    /// A quick test that rules out most applications. Every route asks it of all of them.
+    pub(crate) fn may_cover(&self, host: &str) -> bool {
+        self.has_wildcard
+            || host.starts_with('*')
+            || self.domains.iter().any(|domain| domain.starts_with(host))
     }
 
     /// Returns true if it covers the URL with this host and path.

@@ -21,7 +21,9 @@ impl Exposed {
         for exposure in self.exposures.iter().filter(|one| forwards(&one.service)) {
             let Some(host) = &exposure.host else { continue };
             if exposure.is_protected {
-                refusals.extend(all.iter().flat_map(|other| refused(host, exposure, other, all.values())));
+                let near = all.iter().filter(|(_, other)| other.may_cover(host));
+                let own = || all.values().filter(|application| application.may_cover(host));
+                refusals.extend(near.flat_map(|other| refused(host, exposure, other, own())));
                 continue;
             }
             // An application of another namespace could hold up a host that it may not even use.

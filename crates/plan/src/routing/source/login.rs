@@ -6,6 +6,7 @@ use kinds::Key;
 use kinds::names::{ACCESS, LOGIN, PUBLIC};
 use kinds::resource::Meta;
 
+use super::access::MISTAKE;
 use crate::limits::{LOGIN_ADDRESSES_MAX, LOGIN_MISTAKES_MAX, LOGIN_POLICIES_MAX, LOST_NAME_BYTES_MAX};
 use crate::model::{mail_providers, shortened};
 use crate::routing::model::login::{Admitted, LoginRequest};
@@ -28,6 +29,7 @@ pub(super) fn parse(route: &Meta) -> Option<(Admitted, Vec<String>)> {
     if route.raw_annotation(PUBLIC) == Some("true") {
         mistakes.push(format!("the route has both annotation {LOGIN} and {PUBLIC}; remove one"));
     }
+    mistakes.extend(route.raw_annotation(MISTAKE).map(str::to_owned));
     for item in &items {
         if let Err(problem) = add(&mut admitted, item) {
             mistakes.push(mistake(item, &problem));

@@ -7,7 +7,7 @@ use kinds::{Key, Reason};
 
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Step};
-use crate::routing::model::PathKind;
+use crate::routing::model::{Path, PathKind};
 use crate::routing::source::DeclaredPath;
 use crate::trace::end::{End, MatchedRule};
 use crate::trace::facts::{Facts, PublishedRoute, is_foreign};
@@ -145,7 +145,14 @@ impl<'m> Visits<'m> {
 
     /// Returns `None` if only enrolled devices reach the host.
     pub(super) fn at(&self, place: &Place) -> Option<Visit> {
-        if let Some(trace) = self.traces.get(place).filter(|trace| trace.end != End::Unrouted) {
+        // The path of an application may meet an exact rule, which serves nothing below it.
+        let serves_place = |trace: &&Trace| match &trace.end {
+            End::Rule(rule) => {
+                place.is_exact || Path::of_expression(rule.path.as_deref()).kind != PathKind::Exact
+            }
+            end => *end != End::Unrouted,
+        };
+        if let Some(trace) = self.traces.get(place).filter(serves_place) {
             return Some(self.visit(place, trace, true));
         }
         let traces =
