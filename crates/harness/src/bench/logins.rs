@@ -86,6 +86,7 @@ async fn first_start(hosts: usize, written: Written) -> Result<Cost, BenchError>
     // Each application takes a call, so most of the time would be spent waiting for the rate limit.
     place.flags.rate_limit = Some(0);
     place.cloudflare.set_switches(Switches {
+        application_quota: hosts,
         rate_limit: false,
         rate_limit_header_constant: true,
         ..place.cloudflare.switches()

@@ -14,6 +14,8 @@ use super::plan::Plan;
 const WORKER_SIZE_MAX: usize = 10 * 1024 * 1024;
 /// The lists of an Enterprise account, so that only a test of the quota meets it.
 const LIST_QUOTA: usize = 1000;
+/// The Access applications of an account, unless Cloudflare has raised that limit.
+const APPLICATION_QUOTA: usize = 500;
 
 /// How far a batch's error names the operation that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -243,6 +245,8 @@ pub struct Switches {
     pub workers_subdomain_missing: bool,
     /// How many lists of one kind an account may have, else 10019. The Free plan allows one.
     pub list_quota: usize,
+    /// How many Access applications an account may have.
+    pub application_quota: usize,
     /// The next bulk operation on a list fails with this text. That operation resets the switch.
     pub list_operation_error: Option<String>,
     /// Replacing a list's items is refused with 429 while another operation is open in the account; else it is queued.
@@ -363,6 +367,7 @@ impl Default for Switches {
             upload_keeps_secrets: true,
             workers_subdomain_missing: false,
             list_quota: LIST_QUOTA,
+            application_quota: APPLICATION_QUOTA,
             list_operation_error: None,
             list_operations_exclusive: false,
             rule_quota: None,

@@ -15,8 +15,7 @@ use super::{all, optional, require_known, require_room, required, set_times, tex
 use crate::cloudflare::state::World;
 use crate::cloudflare::tunnel::uuid_of;
 
-/// Cloudflare's account limits.
-const APPLICATIONS_MAX: usize = 500;
+/// Cloudflare's limit for one application.
 const DESTINATIONS_MAX: usize = 50;
 
 const EXISTS: Error = Error(409, 11010, "access.api.error.application_already_exists");
@@ -92,7 +91,7 @@ pub(super) const APPLICATIONS: &Collection = &Collection {
 
 fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
     let (scope, before) = (write.context.scope, write.before.unwrap_or(&Value::Null));
-    require_room(APPLICATIONS, world, write, APPLICATIONS_MAX)?;
+    require_room(APPLICATIONS, world, write, world.switches.application_quota)?;
     if WITH_DESTINATIONS.contains(&text(&json["type"])) {
         if write.method.is_none() {
             follow_edit(before, json);
