@@ -47,6 +47,8 @@ pub(crate) struct Events {
     pub(crate) default_tunnel: Option<String>,
     /// The hosts of published Gateways that the Lease lists as kept out of DNS.
     pub(crate) blocked_hosts: BTreeSet<String>,
+    /// The value of `kflare.dev/host-holders` on the Lease.
+    pub(crate) host_holders: Option<String>,
     /// The summary of the last host check, which the Lease has too.
     pub(crate) host_check: Option<HostCheck>,
     /// Its findings.
@@ -69,15 +71,11 @@ impl Events {
             Err(ClusterError::Forbidden { .. }) => None,
             lease => lease?,
         };
-        let kept_hosts = lease
-            .as_ref()
-            .and_then(|it| it.annotations().get(names::KEPT_HOSTS))
-            .cloned()
-            .unwrap_or_default();
-        let default_tunnel =
-            lease.as_ref().and_then(|lease| lease.annotations().get(names::TUNNEL_TAKEN)).cloned();
-        let marks = lease.as_ref().and_then(|lease| lease.annotations().get(names::gateway::GATEWAY_MARKS));
-        let blocked_hosts = marks.map(|marks| blocked_hosts(marks)).unwrap_or_default();
+        let annotation = |key: &str| lease.as_ref().and_then(|lease| lease.annotations().get(key)).cloned();
+        let kept_hosts = annotation(names::KEPT_HOSTS).unwrap_or_default();
+        let (default_tunnel, host_holders) =
+            (annotation(names::TUNNEL_TAKEN), annotation(names::HOST_HOLDERS));
+        let blocked_hosts = blocked_hosts(&annotation(names::gateway::GATEWAY_MARKS).unwrap_or_default());
         let host_check = lease.as_ref().and_then(host_check::summary);
         let held =
             lease.and_then(|it| it.spec).filter(|it| it.holder_identity.iter().any(|name| !name.is_empty()));
@@ -99,6 +97,7 @@ impl Events {
             kept_hosts,
             default_tunnel,
             blocked_hosts,
+            host_holders,
             host_check,
             differences,
         })

@@ -191,7 +191,8 @@ impl Snapshot {
         config.routing = self.assumed_routing();
         let watched = self.objects.iter().filter(|((kind, _), _)| Watched::of(kind).is_some());
         let objects = Some(watched.map(|(id, it)| (id.clone(), it.clone())).collect());
-        let traffic = Some(RoutingObjects { objects, ..RoutingObjects::default() });
+        let holders = self.events.host_holders.clone();
+        let traffic = Some(RoutingObjects { objects, holders, ..RoutingObjects::default() });
         routing_view(World { traffic, ..self.world() }, &config).unwrap_or_default()
     }
 

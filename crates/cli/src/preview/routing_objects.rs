@@ -335,6 +335,7 @@ impl Overlaid {
             replaced,
             extent,
             hides_gateways: self.live.hides_gateways,
+            holders: None,
         }
     }
 

@@ -141,6 +141,7 @@ fn world(state: &State) -> (World, BTreeMap<RouteKey, Resource>) {
         extent: Extent::Hosts,
         replaced: BTreeMap::new(),
         hides_gateways,
+        holders: None,
     });
     let mut world =
         World { traffic, complete: true, namespaces: cache.namespaces().clone(), ..World::default() };

@@ -21,6 +21,8 @@ pub struct RoutingObjects {
     pub extent: Extent,
     /// Whether Gateways may be served although they could not be read.
     pub hides_gateways: bool,
+    /// The value of `kflare.dev/host-holders` on the Lease. A dry run reads it by itself.
+    pub holders: Option<String>,
 }
 
 /// Selects how much of the routing configuration a preview reconciles.
@@ -68,6 +70,11 @@ impl RoutingObjects {
                 known.take_list(of, &held, wakes);
             });
         }
-        state.update_routing_index(|known, _| known.take_replaced(self.replaced));
+        state.update_routing_index(|known, _| {
+            if let Some(holders) = &self.holders {
+                known.take_holders(holders);
+            }
+            known.take_replaced(self.replaced);
+        });
     }
 }

@@ -5,13 +5,16 @@ use std::ops::Deref;
 use std::sync::{Arc, LazyLock};
 
 use cf_api::budget::Class;
+use k8s_openapi::api::coordination::v1::Lease;
+use kinds::names::HOST_HOLDERS;
 use kinds::names::routing::{GROUP_KIND, POLICY_KIND};
-use kube::Client;
+use kube::{Api, Client, ResourceExt};
 use plan::model::{MemberId, Part, Request, Write};
-use plan::routing::index::TunnelSource;
+use plan::routing::index::{Index, TunnelSource};
 use plan::routing::model::DefaultTunnelAccess;
 use plan::trace::live::Live;
 use plan::trace::{Edit, Facts, Moment, VisitorsView};
+use tokio::time::timeout;
 
 use super::read_only::{self, Count};
 use super::{World, context, shared};
@@ -106,11 +109,32 @@ impl Ended {
         (written, policies)
     }
 
+    /// Tells the cluster without the manifests which namespaces hold its shared hosts. Returns why that failed.
+    async fn add_holders(&self, cluster: &Shared) -> Option<String> {
+        if !cluster.lock().routing.as_ref().is_some_and(Index::has_shared_host) {
+            return None;
+        }
+        let Context { sender, lease: key, .. } = &self.context;
+        let leases = Api::<Lease>::namespaced(sender.kubernetes.clone(), &key.namespace);
+        let lease = match timeout(sender.kubernetes_timeout, leases.get_opt(&key.name)).await {
+            Ok(Ok(lease)) => lease?,
+            _ => {
+                return Some(format!(
+                    "cannot read Lease {key}, which says which namespace holds a shared host"
+                ));
+            }
+        };
+        let holders = lease.annotations().get(HOST_HOLDERS)?;
+        cluster.lock().update_routing_index(|index, _| index.take_holders(holders));
+        None
+    }
+
     /// Compares each host with its state in the world that the manifests were applied to.
     pub async fn visitors(self, before: World, config: &Config) -> Visitors {
         let (earlier, mut reader) = (self.count.get(), HostReader::new(&self.context));
         let interruptions = self.overlay.interruptions();
         let clusters = [shared(before, config), Arc::clone(&self.context.shared)];
+        let unread_holders = self.add_holders(&clusters[0]).await;
         let [mut old, mut new] = clusters.each_ref().map(|cluster| facts_of(cluster, &clusters[1]));
         // A person who is removed may still get in somewhere else.
         reader.add_all_policies();
@@ -141,6 +165,7 @@ impl Ended {
         let mut unread =
             Vec::from_iter(live.iter().flat_map(|live| &live.unread).map(|unread| unread.message.clone()));
         unread.extend(interruptions.iter().map(|why| format!("cannot read all that the routes need: {why}")));
+        unread.extend(unread_holders);
         if !has_default_tunnel && facts.iter().any(|facts| facts.hosts_through(&TunnelSource::Default) > 0) {
             unread.push(
                 "cannot follow the hosts of the default tunnel without its name, account and token"

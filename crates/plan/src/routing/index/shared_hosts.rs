@@ -36,6 +36,20 @@ impl Index {
         self.view().unwrap_or(view)
     }
 
+    /// Whether routes of several namespaces name one host.
+    #[must_use]
+    pub fn has_shared_host(&self) -> bool {
+        self.view().is_some_and(|view| !view.shared_hosts.is_empty())
+    }
+
+    /// Takes the holders that the Lease lists, for a view that no reconcile precedes. Without them, the oldest route would count
+    /// as the holder. The operator reports a malformed value.
+    pub fn take_holders(&mut self, annotation: &str) {
+        if self.memory.holders.routes.load_value(Some(annotation)).is_ok() {
+            self.watched.changes += 1;
+        }
+    }
+
     /// Makes the namespace that the registry lists the holder of a host.
     pub(crate) fn follow_holder(&mut self, host: &str, namespace: &str, wakes: &mut Wakes) {
         let before = self.memory.holders.routes.stored.insert(host.to_owned(), namespace.to_owned());

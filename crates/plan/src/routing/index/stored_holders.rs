@@ -20,8 +20,12 @@ pub(crate) struct RouteHolders {
 impl RouteHolders {
     /// Reads the annotations of the Lease.
     pub(crate) fn load(&mut self, annotations: &Value) -> Result<(), String> {
-        let text = annotations[HOST_HOLDERS].as_str().unwrap_or("{}");
-        self.stored = serde_json::from_str(text).map_err(|error| {
+        self.load_value(annotations[HOST_HOLDERS].as_str())
+    }
+
+    /// Reads the value of the annotation.
+    pub(super) fn load_value(&mut self, value: Option<&str>) -> Result<(), String> {
+        self.stored = serde_json::from_str(value.unwrap_or("{}")).map_err(|error| {
             format!("annotation {HOST_HOLDERS} of kflare's Lease is malformed: {error}; correct or remove it")
         })?;
         self.is_loaded = true;

@@ -97,3 +97,20 @@ fn a_plan_predicts_that_an_added_restriction_closes_its_host() {
         assert!(host.cause().unwrap().contains("cannot enforce annotation"), "{host:?}");
     });
 }
+
+#[test]
+fn the_holder_of_a_host_is_known_after_it_has_renamed_its_route() {
+    with_options("hosts=namespace", "", async |runner| {
+        serve(&mut runner.world, &ingress(CLASS, "web", "")).await;
+        perform(runner, "advance 2s").await;
+        carry_out(&mut runner.world, &Apply(copy(&["/"]))).await;
+        let renamed = |service: &str| ingress(CLASS, service, "").replace("name: shop,", "name: store,");
+        carry_out(&mut runner.world, &Apply(renamed("web"))).await;
+        perform(runner, "delete ingress/shop\nadvance 2m").await;
+        let world = &mut runner.world;
+        assert!(!reaches_copy(world, "/").await);
+        let findings = plan_of(world, &Apply(renamed("typo"))).await;
+        let effects = Vec::from_iter(findings.visitors.view.changes.iter().map(|change| change.effect));
+        assert_eq!(effects, [plan::trace::Effect::Down]);
+    });
+}
