@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use kinds::hooks::access_application::overlaps;
-use kinds::names::ACCESS;
 use kinds::names::routing::APPLICATION_KIND;
+use kinds::names::{ACCESS, LOGIN};
 use kinds::{Key, Reason};
 use serde_json::Value;
 
@@ -127,7 +127,9 @@ impl Index {
         let lifted =
             &checked(before).chain(protected(synced)).collect::<BTreeSet<_>>() - &protected(rules).collect();
         for Opened { url, route } in opened(before, rules, &lifted) {
-            let text = format!("{url:?} is now public; if it should need a login, set annotation {ACCESS}");
+            let text = format!(
+                "{url:?} is now public; if it should need a login, set annotation {LOGIN} or {ACCESS}"
+            );
             wakes.extend(member_of(&route));
             if let Some(reported) = self.memory.reported.get_mut(&route) {
                 reported.queued.push(Notice::of_source(

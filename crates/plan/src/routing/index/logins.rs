@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kinds::Key;
 use kinds::names::PUBLIC;
+use kinds::{Key, Resource};
 
 use super::Index;
 use super::view::{Routed, RoutingView};
@@ -26,6 +26,8 @@ pub(crate) struct LoginRoutes<'v> {
     pub(crate) relying: Vec<(&'v RouteIdentity, &'v Exposed)>,
     /// The routes of the host that are public by their own word, or have another application.
     pub(crate) others: BTreeSet<&'v RouteKey>,
+    /// Those of them that say that they are public, and have a path that no other application decides about.
+    pub(crate) overruled: BTreeSet<&'v RouteKey>,
 }
 
 fn requests(routed: &Routed) -> impl Iterator<Item = &LoginRequest> {
@@ -76,6 +78,9 @@ impl Index {
                     let routes = all.entry((*key).clone()).or_default();
                     if !self.relies_on_login(&routed.exposed, exposure, host, is_listed) {
                         routes.others.insert(&route.key);
+                        routes
+                            .overruled
+                            .extend(self.is_overruled(&route.key, exposure, host).then_some(&route.key));
                     } else if routes.relying.last().is_none_or(|(last, _)| *last != route) {
                         routes.relying.push((route, &routed.exposed));
                     }
@@ -90,6 +95,22 @@ impl Index {
         all
     }
 
+    fn is_overruled(&self, route: &RouteKey, exposure: &Exposure, host: &str) -> bool {
+        let is_public = |own: Resource| own.annotation(PUBLIC) == Some("true") && declared(&own).is_none();
+        self.object(route.kind, &route.key()).is_some_and(is_public)
+            && self.applications_of_path(host, exposure).next().is_none()
+    }
+
+    /// The users' applications that take a path from the login of its whole host.
+    fn applications_of_path(&self, host: &str, exposure: &Exposure) -> impl Iterator<Item = &Application> {
+        let all = self.watched.topology.applications.iter().flat_map(BTreeMap::values);
+        all.filter(move |other| {
+            other.created.is_none()
+                && !other.covers_url(host, "/")
+                && other.covers_below(host, &exposure.path)
+        })
+    }
+
     /// Whether a path that does not ask for its host's login must keep it all the same. `is_listed` means that its route has asked.
     fn relies_on_login(&self, exposed: &Exposed, exposure: &Exposure, host: &str, is_listed: bool) -> bool {
         let route = &exposed.claimant(host).key;
@@ -98,16 +119,10 @@ impl Index {
         // The route's own metadata counts, because a default of its Gateway must not end its login.
         let (false, Some(own)) = (is_frozen, self.object(route.kind, &route.key())) else { return true };
         let has_application = exposed.access.as_ref().is_some_and(|access| access.namespace.is_some());
-        let is_bypassed = |other: &Application| {
-            other.created.is_none()
-                && other.bypass.is_some()
-                && !other.covers_url(host, "/")
-                && other.covers_below(host, &exposure.path)
-        };
         match declared(&own) {
             Some(requirement) => !matches!(requirement, Ok(Required::Named(_))),
             None if has_application && !is_listed || own.annotation(PUBLIC) == Some("true") => false,
-            None => !self.watched.topology.applications.iter().flat_map(BTreeMap::values).any(is_bypassed),
+            None => !self.applications_of_path(host, exposure).any(|other| other.bypass.is_some()),
         }
     }
 

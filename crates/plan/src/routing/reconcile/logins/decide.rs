@@ -64,6 +64,7 @@ impl<'a, 'c> Planner<'a, 'c> {
                 match agreement {
                     Some(agreement) => {
                         self.explain(key, application, &agreement);
+                        self.warn_of_overruled(key, application, routes);
                         self.update(key, application, created, &agreement, routes);
                     }
                     None if created.is_deleting => {}
@@ -269,6 +270,20 @@ impl<'a, 'c> Planner<'a, 'c> {
                 } else if is_former && !application.is_pending && !created.is_deleting {
                     self.logins.close(&route.key, &key.name, &format!("its login is not Ready; {fix}"));
                 }
+            }
+        }
+    }
+
+    /// Warns the routes that say that they are public, while another route asks for a login at their host.
+    fn warn_of_overruled(&mut self, key: &Key, application: &Application, routes: &LoginRoutes<'_>) {
+        let host = &key.name;
+        for route in &routes.overruled {
+            if application.check.is_ok() && self.stays(route) {
+                let text = format!(
+                    "annotation {PUBLIC} has no effect at host {host:?}, because another route's annotation {LOGIN} protects \
+                     the whole host; use another host, or give the path an {APPLICATION_KIND} with a bypass policy"
+                );
+                self.logins.advise(route, host, text);
             }
         }
     }

@@ -33,11 +33,13 @@ pub(super) struct NewLogins<'a, 'c> {
     oldest_routes: OnceCell<BTreeMap<&'a str, &'a RouteIdentity>>,
     /// The users' applications that are not in Cloudflare yet.
     coming: OnceCell<Vec<(&'a Key, &'a Application)>>,
+    /// The whole hosts that the users' applications have in Cloudflare, as far as their statuses know.
+    taken: OnceCell<BTreeMap<&'a str, &'a Key>>,
 }
 
 impl<'a, 'c> NewLogins<'a, 'c> {
     pub(super) const fn new(cx: &'a UnitContext<'c>, view: &'a RoutingView) -> Self {
-        Self { cx, view, oldest_routes: OnceCell::new(), coming: OnceCell::new() }
+        Self { cx, view, oldest_routes: OnceCell::new(), coming: OnceCell::new(), taken: OnceCell::new() }
     }
 
     /// Returns the manifest of the application, with these fields in its spec.
@@ -54,6 +56,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         self.ensure_holds(key)?;
         self.ensure_record_is_of_route(request, routed, tunnel)?;
         self.ensure_none_is_coming(key)?;
+        self.ensure_is_no_destination(key)?;
         // The account matches --watch-selector, so its labels make the application match too. Any other might get it pruned.
         let mut labels = account.metadata.labels.clone();
         labels.retain(|label, _| index.watched.topology.scope.selector_keys.contains(label));
@@ -163,6 +166,36 @@ impl<'a, 'c> NewLogins<'a, 'c> {
             "annotation {LOGIN} protects only a host whose DNS record kflare writes for a route; let the route have the \
              record, or use annotation {ACCESS} with an {APPLICATION_KIND}"
         )))
+    }
+
+    /// Fails if the host is a further destination of another application. That may have just been deleted in the dashboard,
+    /// and could then not be restored. One whose `spec.domain` is the host holds its object, and can hand it over.
+    fn ensure_is_no_destination(&self, own: &Key) -> Result<(), Obstacle> {
+        let taken = self.taken.get_or_init(|| {
+            let mut taken = BTreeMap::new();
+            let all = self.cx.index.watched.topology.applications.iter().flatten();
+            for (key, other) in all.filter(|(_, other)| other.created.is_none()) {
+                taken.extend(
+                    other.addresses().filter(|(_, path)| path.is_empty()).map(|(host, _)| (host, key)),
+                );
+            }
+            taken
+        });
+        let Some(other) = taken.get(own.name.as_str()) else { return Ok(()) };
+        let resource = self.cx.resources.get(APPLICATION_KIND, other);
+        if resource
+            .found()
+            .is_some_and(|resource| text(&resource.spec, "domain").eq_ignore_ascii_case(&own.name))
+        {
+            return Ok(());
+        }
+        Err(Obstacle::Refused(if other.namespace == own.namespace {
+            format!(
+                "{APPLICATION_KIND} {other} already covers it; name that in annotation {ACCESS} in place of {LOGIN}"
+            )
+        } else {
+            format!("an {APPLICATION_KIND} of another namespace already covers it; use another host")
+        }))
     }
 
     /// Fails while an application that would cover the host is on its way to Cloudflare, so that the order of an apply does not
