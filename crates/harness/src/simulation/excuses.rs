@@ -55,6 +55,7 @@ excuses! {
     Retry: "a failing resource was retried while everything else was idle",
     EmptiedList: "a namespace that was kept out removed the last redirects from its own list",
     RefusedRoute: "a route got no rule for a host that another namespace asks for, and said so in a Warning",
+    HeldHost: "with host ownership, a route was not served at a host that another namespace has asked for, or that its Zone does not grant",
     Disabled: "a disabled resource was Ready while a resource that it refers to was not",
     BlockedAdoption: "an adoption was refused, because it would remove conditions that the spec omits",
     OmittedField: "a field that the spec omits had a value that kflare had not set for this resource",
@@ -74,6 +75,7 @@ excuses! {
     // Cloudflare has no call that makes both changes.
     AddressMove: "a host had no Access application for one call, between the one that gave it up and the one that took it",
     TokenCheck: "a route was closed while its host got another Access application, until its rule checked that one's token",
+    UnusableLogin: "a route was closed for a few calls, because an edit had left its annotation without a login, or its login with a bypass",
     CustomDomain: "a host had no record for one call, between a custom domain and a DNS record",
     // The limits that `known_cases.md` or the manual lists.
     MissedRevert: "an edit that is undone during a crash stays",

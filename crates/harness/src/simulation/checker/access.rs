@@ -343,6 +343,20 @@ mod tests {
     }
 
     #[test]
+    fn a_gateway_that_is_being_deleted_serves_no_protected_route_openly() {
+        let open =
+            json!({ "hostname": "a.example.com", "service": "http://web.default.svc.cluster.local:80" });
+        for (annotations, is_open) in [(json!({ ACCESS: "login" }), true), (json!({}), false)] {
+            let edit = json!({ "metadata": { "annotations": annotations }, "spec": { "hostnames": ["a.example.com"] } });
+            let steps = format!(
+                "apply base.yaml native.yaml\npatch gateway/public {}\ndelete gateway/public\nadvance 1s\npatch httproute/web {edit}\nadvance 10ms",
+                json!({ "metadata": { "finalizers": ["example.com/hold"] } })
+            );
+            assert_eq!(objects_to(&steps, &open), is_open, "{annotations}");
+        }
+    }
+
+    #[test]
     fn a_write_that_leaves_a_protected_request_open_is_found() {
         let (ingress, native) =
             ("apply ../ingress/class.yaml ../ingress/web.yaml", "apply base.yaml native.yaml");

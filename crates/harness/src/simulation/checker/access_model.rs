@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use kinds::cloudflared::PathExpression;
 use kinds::names::{ACCESS, LOGIN, gateway, ingress};
-use sandbox::kubernetes::Author;
+use sandbox::kubernetes::{Author, Version};
 use serde_json::Value;
 
 use super::super::object::{annotation, is_going, items, key, text};
@@ -139,6 +139,7 @@ pub(super) fn routes(facts: &History) -> Vec<(Route<'_>, [Timestamp; 2])> {
             current.entry(route).or_insert(start);
         }
         all.extend(ended.into_iter().map(|(route, start)| (route, [start, edit.at])));
+        all.extend(cluster.of_deleted_gateways(edit).into_iter().map(|route| (route, [edit.at, edit.at])));
     }
     all.extend(current.into_iter().map(|(route, start)| (route, [start, Timestamp::MAX])));
     all
@@ -159,6 +160,15 @@ impl<'f> Cluster<'f> {
             routes.extend(parents.flat_map(|parent| self.of_route(route, parent)));
         }
         routes
+    }
+
+    /// The routes that an edited HTTPRoute has on Gateways whose deletion has not finished. Those serve until then.
+    fn of_deleted_gateways(&self, edit: &'f Version) -> Vec<Route<'f>> {
+        let route = self.objects.get(&name_of(&edit.object)).filter(|object| object["kind"] == "HTTPRoute");
+        let Some(route) = route else { return Vec::new() };
+        let gateways = self.facts.others_of("Gateway").filter_map(|life| life.at(edit.at));
+        let deleted = gateways.filter(|gateway| is_going(gateway) && refers_to(route, gateway));
+        deleted.flat_map(|gateway| self.of_route(route, gateway)).collect()
     }
 
     /// A route for every request, in the tunnel that a class's parameters select.

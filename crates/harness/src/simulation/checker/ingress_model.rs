@@ -203,6 +203,12 @@ impl Traffic {
         self.kept.iter().any(|kept| kept.is_empty() || kept == host || covers(kept, host))
     }
 
+    /// Whether some path of a host may have this outcome.
+    pub(super) fn is_outcome_at(&self, host: &str, outcome: &str) -> bool {
+        let mut backends = self.paths.iter().filter(|path| path.host == host).map(|path| &path.leads_to);
+        backends.any(|backend| backend.outcomes(std::iter::empty()).contains(outcome))
+    }
+
     /// The owners of the paths that have no usable application.
     pub(super) fn closed(&self) -> impl Iterator<Item = &Value> {
         let closed = self.paths.iter().filter(|one| one.leads_to.logins.iter().eq([CLOSED]));

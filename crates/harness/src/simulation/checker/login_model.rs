@@ -8,6 +8,7 @@ use kinds::names::{ACCESS, CREATED_FOR, CREATED_FOR_LOGIN, LOGIN, PUBLIC};
 use serde_json::Value;
 
 use super::access_model::{Route, access_keys, routes};
+use super::ingress_model::hosts;
 use crate::simulation::history::{History, Versions};
 use crate::simulation::object::{annotation, is_going, items, key, label, text};
 use crate::world::World;
@@ -20,11 +21,36 @@ const PUBLIC_DOMAINS: [&str; 1] = ["gmail.com"];
 /// Whether an AccessApplication is one that kflare keeps for the annotation.
 pub(super) fn is_login(application: &Value) -> bool {
     label(application, CREATED_FOR) == CREATED_FOR_LOGIN
+        && application["metadata"]["name"] == application["spec"]["domain"]
 }
 
 /// The applications that a cluster has for the annotation.
 pub(super) fn applications(world: &World) -> Vec<Value> {
     world.kubernetes.list(APPLICATION).into_iter().filter(is_login).collect()
+}
+
+/// The hosts at which a route has the annotation, but no usable application: there is none yet, it lacks its label, or it has a
+/// policy that bypasses and so issues no token.
+pub(super) fn unusable(world: &World) -> Vec<String> {
+    let is_usable = |namespace: &str, host: &str| {
+        let bypasses = |entry: &Value| {
+            let home = entry["policyRef"]["namespace"].as_str().unwrap_or(namespace);
+            let policy = world.kubernetes.get("AccessPolicy", Some(home), text(entry, "/policyRef/name"));
+            policy.is_some_and(|policy| policy["spec"]["decision"] == "bypass")
+        };
+        let login = world.kubernetes.get(APPLICATION, Some(namespace), host).filter(is_login);
+        login.is_some_and(|login| !items(&login, "/spec/policies").iter().any(bypasses))
+    };
+    let mut unusable = Vec::new();
+    for route in ["Ingress", "HTTPRoute"].map(|kind| world.kubernetes.list(kind)).concat() {
+        let namespace = key(&route).0;
+        let has_login = |host: &String| {
+            world.kubernetes.get(APPLICATION, Some(&namespace), host).is_some_and(|found| is_login(&found))
+        };
+        let asked = hosts(&route).into_iter().filter(|host| is_annotated(&route) || has_login(host));
+        unusable.extend(asked.filter(|host| !is_usable(&namespace, host)));
+    }
+    unusable
 }
 
 pub(super) fn is_annotated(route: &Value) -> bool {

@@ -9,8 +9,9 @@ use sandbox::kubernetes::Author;
 use serde_json::{Value, json};
 
 use super::login_model::APPLICATION;
-use super::{access, login_writes, logins};
+use super::{access, login_writes, logins, reasons, traffic};
 use crate::scenario::{Mode, Runner, Script, simulate};
+use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -150,4 +151,32 @@ fn a_login_that_must_not_be_created_is_found() {
     ] {
         assert!(creating("ann@example.com", obstacle).contains("in spite of"), "{obstacle}");
     }
+}
+
+#[test]
+fn only_a_host_of_two_namespaces_may_go_unserved() {
+    let unserved =
+        |steps: &str| found(&after_login(steps), |world| traffic::broken(world, &History::of(world)).all());
+    let no_rules = r#"cf set tunnel edge {"config": {"ingress": [{"service": "http_status:404"}]}}"#;
+    assert_eq!(unserved(""), "");
+    assert!(unserved(no_rules).contains("leads to http_status:404"));
+    assert!(unserved(&format!("cf delete record {HOST} CNAME")).contains("not one CNAME"));
+    let rival = ingress("kflare-system", &json!({}));
+    assert_eq!(unserved(&format!("{rival}\n{no_rules}")), "");
+    let elsewhere = open_rule().replace("//web.", "//other.");
+    assert!(unserved(&format!("{rival}\n{elsewhere}")).contains("leads to http://other."));
+    assert_refused(&[Excuse::HeldHost]);
+}
+
+#[test]
+fn a_login_is_not_refused_a_host_that_nobody_else_has() {
+    let ready = json!({ "type": "Ready", "status": "False", "reason": "HostNotAllowed", "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z" });
+    let refusal = format!("patch accessapplication/{HOST} status {}", json!({ "conditions": [ready] }));
+    let unexplained = |steps: &str| {
+        let steps = after_login(&format!("{steps}\n{refusal}"));
+        found(&steps, |world| reasons::unexplained(world, &History::of(world), true))
+    };
+    assert!(unexplained("").contains("stays False HostNotAllowed"));
+    assert_eq!(unexplained("cf create access-application *.example.com"), "");
+    assert_eq!(unexplained(&ingress("kflare-system", &json!({}))), "");
 }

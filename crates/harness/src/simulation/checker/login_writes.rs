@@ -139,11 +139,12 @@ fn premature(
         }
         return Problems::default();
     }
-    // A route that says that it is public has nothing to wait for.
+    // A route that says that it is public has nothing to wait for, even if it is being deleted.
     let moments = facts.moments(at - grace.saturating_sub(ROUNDING), at);
     let is_opened =
-        |time: &Timestamp| routes.of_login(login.last(), *time).iter().any(|(_, route)| says_public(route));
-    let is_early = grace > ROUNDING && is_held(moments[0]) && !moments.iter().any(is_opened);
+        |route: &&Versions| route.between(moments[0], at).any(|version| says_public(&version.object));
+    let is_early =
+        grace > ROUNDING && is_held(moments[0]) && !routes.ever_of_login(login.last()).iter().any(is_opened);
     if is_early && !facts.could_miss(moments[0], at) {
         return Problems::other(format!("{} was deleted at {at}, within the grace period", login.name()));
     }

@@ -9,9 +9,10 @@ use super::login_model::{
     APPLICATION, Items, Routes, applications, asks_plainly, is_annotated, is_login, says_public,
 };
 use super::products::json;
+use super::tenants;
 use crate::edge::{self, Admission, Door, EdgeRequest, End};
 use crate::simulation::history::{History, named_ids};
-use crate::simulation::object::{annotation, is_ready, items, key, text};
+use crate::simulation::object::{annotation, is_ready, key, text};
 use crate::simulation::problems::Problems;
 use crate::world::World;
 
@@ -83,13 +84,9 @@ pub(in crate::simulation) fn left_behind(world: &World) -> Vec<String> {
             continue;
         }
         let facts = History::of(cluster);
-        let is_own = |host: &str| {
-            world
-                .kubernetes
-                .list(APPLICATION)
-                .iter()
-                .any(|own| !is_login(own) && own["spec"]["domain"] == host)
-        };
+        let written =
+            Vec::from_iter(cluster.kubernetes.list(APPLICATION).into_iter().filter(|own| !is_login(own)));
+        let is_own = |id: &str| written.iter().any(|own| named_ids(APPLICATION, own).contains(&id));
         for create in facts
             .changes
             .iter()
@@ -98,7 +95,10 @@ pub(in crate::simulation) fn left_behind(world: &World) -> Vec<String> {
             let host = text(json(create), "/domain");
             let was_login =
                 || facts.of_kind(APPLICATION).any(|life| is_login(life.last()) && key(life.last()).1 == host);
-            if live.iter().any(|application| application.id == create.id) && was_login() && !is_own(host) {
+            if live.iter().any(|application| application.id == create.id)
+                && was_login()
+                && !is_own(&create.id)
+            {
                 left.push(format!("the login of {host} outlives its routes in Cloudflare"));
             }
         }
@@ -174,7 +174,8 @@ impl<'c> Cluster<'c> {
                 !asks_plainly(manifest)
                     || Some(other.created[0]) == oldest && Items::of(manifest) != Items::of(object)
             });
-        if !asks_plainly(object) || is_disputed || route.host.starts_with('*') || !self.is_granted(route) {
+        let is_granted = tenants::is_granted_host(self.world, namespace, route.host);
+        if !asks_plainly(object) || is_disputed || route.host.starts_with('*') || !is_granted {
             return false;
         }
         let backends =
@@ -186,14 +187,6 @@ impl<'c> Cluster<'c> {
         // Once a login works, its valid items apply, whatever else comes.
         self.login(route).as_ref().is_some_and(is_ready)
             || !Items::of(object).people(self.world, namespace).has_mistake && !self.is_taken(route.host)
-    }
-
-    /// A tenant needs an entry in the Zone.
-    fn is_granted(&self, route: &Route<'_>) -> bool {
-        let zones = self.world.kubernetes.list("Zone");
-        let mut grants = zones.iter().flat_map(|zone| items(zone, "/spec/allowedReferences"));
-        !self.world.options().operator.settings.trusted.is_tenant(route.chain[0][1])
-            || grants.any(|grant| items(grant, "/hostnames").iter().any(|host| host == route.host))
     }
 
     /// Whether a host has another application, or a record that a person has made.

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::super::object::{path, text};
+use super::super::object::{items, path, text};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -48,4 +48,12 @@ fn selects(selector: &Value, labels: &Value) -> bool {
 
 fn list(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
+}
+
+/// Whether a namespace may have a host at all. A tenant needs an entry in a Zone.
+pub(super) fn is_granted_host(world: &World, namespace: &str, host: &str) -> bool {
+    let zones = world.kubernetes.list("Zone");
+    let mut grants = zones.iter().flat_map(|zone| items(zone, "/spec/allowedReferences"));
+    !world.options().operator.settings.trusted.is_tenant(namespace)
+        || grants.any(|grant| items(grant, "/hostnames").iter().any(|granted| granted == host))
 }

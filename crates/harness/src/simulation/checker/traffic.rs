@@ -28,8 +28,7 @@ pub(in crate::simulation) const NOT_TAKEN: &str = "the tunnel is nobody's, and n
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
 pub(super) fn broken(world: &World, facts: &History) -> Problems {
-    // The model of routes lets every namespace have every host.
-    if world.options().ingress.is_none() || world.options().has_host_owners() {
+    if world.options().ingress.is_none() {
         return Problems::default();
     }
     let traffic = Traffic::of(world, facts, TUNNEL);
@@ -166,7 +165,10 @@ impl TrafficContext<'_> {
             let rule = rules.get(config.rule_for(host, path.as_bytes()));
             let leads_to = rule.map(access::outcome).unwrap_or_default();
             let expected = self.traffic.expected(host, path);
-            if !expected.contains(&leads_to) {
+            let is_refused = || leads_to == NOT_FOUND || self.traffic.is_outcome_at(host, &leads_to);
+            if !expected.contains(&leads_to)
+                && !Excuse::HeldHost.covers(self.is_disputed(host) && is_refused())
+            {
                 broken.push(format!("{host}{path} leads to {leads_to}, not to {expected:?}"));
             }
         }
@@ -182,7 +184,11 @@ impl TrafficContext<'_> {
                     && event["reason"] == "AccessNotReady"
             })
         };
-        let silent = self.traffic.closed().filter(|one| !is_warned(one));
+        let is_refused = |route: &Value| hosts(route).iter().any(|host| self.is_disputed(host));
+        let silent = self
+            .traffic
+            .closed()
+            .filter(|route| !is_warned(route) && !Excuse::HeldHost.covers(is_refused(route)));
         silent
             .map(|one| format!("{} {} is closed without a Warning", text(one, "/kind"), key_of(one).1))
             .collect()
@@ -192,7 +198,18 @@ impl TrafficContext<'_> {
     fn unrecorded(&self) -> Vec<String> {
         let wanted: BTreeSet<String> = self.traffic.served().flat_map(recorded_hosts).collect();
         let wanted = wanted.iter().filter(|host| !host.is_empty() && !self.traffic.may_be_kept(host));
-        wanted.flat_map(|host| self.host_lacks(host)).collect()
+        let lacking = wanted.map(|host| (host, self.host_lacks(host))).filter(|(_, lacks)| !lacks.is_empty());
+        let unexcused = lacking.filter(|(host, _)| !Excuse::HeldHost.covers(self.is_disputed(host)));
+        unexcused.flat_map(|(_, lacks)| lacks).collect()
+    }
+
+    /// Whether host ownership may refuse a host to a route. The model of routes lets every namespace have every host.
+    fn is_disputed(&self, host: &str) -> bool {
+        let versions = declaring(self.facts).flat_map(|life| &life.versions);
+        let naming = versions.filter(|version| hosts(&version.object).contains(host));
+        let namespaces = BTreeSet::from_iter(naming.map(|version| key_of(&version.object).0));
+        let is_granted = |namespace: &String| tenants::is_granted_host(self.world, namespace, host);
+        self.world.options().has_host_owners() && (namespaces.len() > 1 || !namespaces.iter().all(is_granted))
     }
 
     fn host_lacks(&self, host: &str) -> Vec<String> {

@@ -263,7 +263,8 @@ fn is_host_of_others(subject: &Subject<'_>) -> bool {
     let wildcard = format!("*.{}", host.split_once('.').unwrap_or_default().1);
     let covers = |other: &CloudObject| {
         let mut uris = items(&other.json, "/destinations").iter().map(|address| text(address, "/uri"));
-        other.product == APPLICATION.product && uris.any(|uri| uri == host || uri == wildcard)
+        let is_own = named_ids(APPLICATION.kind, subject.object).contains(&other.id.as_str());
+        other.product == APPLICATION.product && !is_own && uris.any(|uri| uri == host || uri == wildcard)
     };
     let routes = ["Ingress", "HTTPRoute"].map(|kind| subject.world.kubernetes.list(kind)).concat();
     let has_host = |route: &Value| key(route).0 != key(subject.object).0 && hosts(route).contains(host);

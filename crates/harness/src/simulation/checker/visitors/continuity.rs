@@ -4,7 +4,7 @@
 //! An injected fault, a crash, a change in the dashboard or a second cluster can explain a gap, so they end the watch until
 //! the world is at rest again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -17,6 +17,7 @@ use super::requests::hosts;
 use super::visit::ANY_LABEL;
 use crate::edge::{EdgeRequest, End, Entry, Route};
 use crate::scenario::{Command, Failure, Runner};
+use crate::simulation::checker::login_model;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::problems::Problems;
 use crate::world::World;
@@ -74,6 +75,8 @@ struct Period {
     samples: Arc<Mutex<Vec<Sample>>>,
     /// Whether time has passed between two of its edits, so that a third backend may have been asked for.
     has_several_states: bool,
+    /// The hosts whose login was unusable after one of its edits.
+    unusable_logins: BTreeSet<String>,
 }
 
 /// Runs the steps of a scenario, and returns the interruptions that its edits have caused.
@@ -102,11 +105,12 @@ pub async fn run_watched(runner: &mut Runner, expects: Expects) -> Result<Proble
             | Command::Delete(_)
             | Command::Patch(..)
             | Command::PatchStatus(..)
-            | Command::Annotate(..)
-            | Command::Snapshot
-            | Command::Compact
-            | Command::Plan(_)
-            | Command::Expect(_) => {}
+            | Command::Annotate(..) => {
+                if let Some(period) = period.as_mut().filter(|period| !period.before.is_empty()) {
+                    period.unusable_logins.extend(login_model::unusable(world));
+                }
+            }
+            Command::Snapshot | Command::Compact | Command::Plan(_) | Command::Expect(_) => {}
             _ => period = None,
         }
         if period.is_none() {
@@ -174,7 +178,7 @@ impl Period {
             let sample = Sample { write: write.to_owned(), at: Instant::now(), answers: answers.collect() };
             shared.lock().unwrap_or_else(PoisonError::into_inner).push(sample);
         })));
-        Some(Self { before, samples, has_several_states: false })
+        Some(Self { before, samples, has_several_states: false, unusable_logins: BTreeSet::new() })
     }
 
     fn judge(self, world: &World, line: usize, expects: Expects) -> Problems {
@@ -206,7 +210,11 @@ impl Period {
                     Vec::from_iter(wrong.map(|sample| (sample.write.as_str(), &sample.answers[address])));
                 // A gap that no write ends has no known length.
                 let length = run.last().filter(|last| !is_wrong(last)).map(|last| last.at - run[0].at);
-                if gap.is_empty() || is_excused(&gap, length, [before, &after]) {
+                if gap.is_empty()
+                    || is_excused(&gap, length, [before, &after])
+                    || Excuse::UnusableLogin
+                        .covers(self.unusable_logins.contains(host) && is_briefly_closed(&gap))
+                {
                     continue;
                 }
                 let writes = Vec::from_iter(gap.iter().map(|(write, _)| *write)).join(", ");
@@ -232,11 +240,14 @@ fn is_excused(gap: &[(&str, &Answer)], length: Option<Duration>, [before, after]
         is_short && first.starts_with(method) && first.contains(route) && own_calls.count() == 1
     };
     let has_moved = before.application != after.application;
-    let own_calls =
-        gap.iter().filter(|(write, _)| write.contains("/access/apps") || write.ends_with("/configurations"));
-    let awaits_rule =
-        gap.iter().all(|(_, answer)| answer.is_closed) && own_calls.count() <= TOKEN_CHECK_CALLS_MAX;
-    Excuse::TokenCheck.covers(has_moved && awaits_rule)
+    Excuse::TokenCheck.covers(has_moved && is_briefly_closed(gap))
         || Excuse::AddressMove.covers(has_moved && is_one_call("PUT", "/access/apps"))
         || Excuse::CustomDomain.covers(before.is_product != after.is_product && is_one_call("DELETE", ""))
+}
+
+/// Whether the tunnel keeps everybody out throughout a gap, which lasts for only a few calls.
+fn is_briefly_closed(gap: &[(&str, &Answer)]) -> bool {
+    let own_calls =
+        gap.iter().filter(|(write, _)| write.contains("/access/apps") || write.ends_with("/configurations"));
+    gap.iter().all(|(_, answer)| answer.is_closed) && own_calls.count() <= TOKEN_CHECK_CALLS_MAX
 }

@@ -363,6 +363,32 @@ fn only_the_calls_of_a_move_between_applications_are_excused() {
 }
 
 #[test]
+fn only_a_few_calls_are_excused_while_a_login_is_unusable() {
+    let label = |value: &str| {
+        format!(
+            "patch accessapplication/{HOST} {{\"metadata\": {{\"labels\": {{\"kflare.dev/created-for\": {value}}}}}}}"
+        )
+    };
+    let moved = |edits: usize| {
+        let policies = json!([{ "policyRef": { "name": "staff" } }]);
+        let edit = |at| {
+            let spec = json!({ "accountRef": { "name": "main" }, "domain": format!("h{at}.example.com"), "policies": policies });
+            format!("{}\nadvance 2s\n", applied("AccessApplication", "unrelated", &spec))
+        };
+        interruptions(&format!(
+            "delete accessapplication/web\nannotate accessapplication/web kflare.dev/deletion-policy=delete\nadvance 2m\nannotate ingress/web kflare.dev/login=ann@example.com\nadvance 5m\n{}\nadvance 2s\n{}{}",
+            label("null"),
+            String::from_iter((0..edits).map(edit)),
+            label("\"login\""),
+        ))
+    };
+    assert_eq!(moved(0), "");
+    let found = moved(7);
+    assert!(found.contains("ends as 503"), "{found}");
+    assert_refused(&[Excuse::UnusableLogin]);
+}
+
+#[test]
 fn a_custom_domain_is_excused_only_if_it_follows_the_record_at_once() {
     let zone = json!({ "name": "example" });
     let record = json!({ "zoneRef": zone, "name": "shop", "type": "A", "content": "192.0.2.1" });

@@ -277,11 +277,7 @@ impl Cluster {
         let line = match self.below(6) {
             0 | 1 => policy("late", "allow", &["lee@partner.example"]),
             2 => "delete accesspolicy/late".to_owned(),
-            3 => {
-                // A bypass issues no token, so the routes are closed until their logins have dropped the policy.
-                self.base.line("start");
-                policy("staff", "bypass", &[])
-            }
+            3 => policy("staff", "bypass", &[]),
             4 => policy("staff", "allow", &["sam@partner.example"]),
             _ => policy("staff", "allow", &STAFF),
         };
@@ -308,13 +304,10 @@ impl Cluster {
                 }
             }
         };
-        // A route may be closed between the two edits. A `start` tells the check of interruptions to skip them.
-        self.base.line("start");
         self.base.line(label(Value::Null));
         switch(self, Says::Login, Says::Access);
         self.base.time();
         if self.chance(75) {
-            self.base.line("start");
             switch(self, Says::Access, Says::Login);
             self.base.line(label(CREATED_FOR_LOGIN.into()));
         }
