@@ -149,44 +149,41 @@ fn of_namespace(was: &Visit, will: &Visit) -> Option<Difference> {
 fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
     let is_there =
         |visit: &Visit| [Gets::Answer, Gets::Error, Gets::Missing, Gets::Unknown].contains(&visit.gets);
-    if !is_there(was) || !is_there(will) || will.is_closed {
-        return None;
-    }
     // Removing a closed rule opens nothing if no manifest leads its requests anywhere else.
     let is_unrouted = [Gets::Missing, Gets::Unknown].contains(&will.gets) && will.server.object.is_none();
-    let (effect, why) =
-        match (if was.is_closed && !is_unrouted { Entry::Login } else { was.entry }, will.entry) {
-            (Entry::Public | Entry::Anybody | Entry::Login, Entry::Nobody)
-                if was.gets == Gets::Answer && will.gets == Gets::Answer =>
-            {
-                (Effect::Withdrawn, "its login admits nobody")
-            }
-            (_, Entry::Unknown) if will.gets == Gets::Missing => return None,
-            (Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Unknown) => {
-                return Some(unknown_entry(will));
-            }
-            (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, will.admission.as_str()),
-            (Entry::Public, Entry::Login) if let Some(login_gap) = &will.login_gap => {
-                (Effect::GetsLogin, login_gap.as_str())
-            }
-            (Entry::Public, Entry::Login) => {
-                (Effect::GetsLogin, "only the users that its policies name can log in")
-            }
-            (Entry::Unknown, Entry::Public) if !was.has_login => return None,
-            (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
-                (Effect::Public, will.admission.as_str())
-            }
-            (Entry::Unknown | Entry::Login | Entry::Nobody, Entry::Anybody) => {
-                (Effect::AdmitsMore, will.admission.as_str())
-            }
-            (Entry::Nobody, Entry::Login) => (Effect::AdmitsMore, "its login has admitted nobody so far"),
-            (Entry::Login, Entry::Login)
-                if (was.access, will.access) == (Access::Protected, Access::Partial) =>
-            {
-                (Effect::AdmitsMore, will.admission.as_str())
-            }
-            _ => return None,
-        };
+    if !is_there(was) || !is_there(will) || will.is_closed || was.is_closed && is_unrouted {
+        return None;
+    }
+    let (effect, why) = match (if was.is_closed { Entry::Login } else { was.entry }, will.entry) {
+        (Entry::Public | Entry::Anybody | Entry::Login, Entry::Nobody)
+            if was.gets == Gets::Answer && will.gets == Gets::Answer =>
+        {
+            (Effect::Withdrawn, "its login admits nobody")
+        }
+        (_, Entry::Unknown) if will.gets == Gets::Missing => return None,
+        (Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Unknown) => {
+            return Some(unknown_entry(will));
+        }
+        (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, will.admission.as_str()),
+        (Entry::Public, Entry::Login) if let Some(login_gap) = &will.login_gap => {
+            (Effect::GetsLogin, login_gap.as_str())
+        }
+        (Entry::Public, Entry::Login) => {
+            (Effect::GetsLogin, "only the users that its policies name can log in")
+        }
+        (Entry::Unknown, Entry::Public) if !was.has_login => return None,
+        (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
+            (Effect::Public, will.admission.as_str())
+        }
+        (Entry::Unknown | Entry::Login | Entry::Nobody, Entry::Anybody) => {
+            (Effect::AdmitsMore, will.admission.as_str())
+        }
+        (Entry::Nobody, Entry::Login) => (Effect::AdmitsMore, "its login has admitted nobody so far"),
+        (Entry::Login, Entry::Login) if (was.access, will.access) == (Access::Protected, Access::Partial) => {
+            (Effect::AdmitsMore, will.admission.as_str())
+        }
+        _ => return None,
+    };
     Some(Difference::Effect(effect, why.to_owned()))
 }
 
