@@ -376,7 +376,7 @@ fn only_a_few_calls_are_excused_while_a_login_is_unusable() {
             format!("{}\nadvance 2s\n", applied("AccessApplication", "unrelated", &spec))
         };
         interruptions(&format!(
-            "delete accessapplication/web\nannotate accessapplication/web kflare.dev/deletion-policy=delete\nadvance 2m\nannotate ingress/web kflare.dev/login=ann@example.com\nadvance 5m\n{}\nadvance 2s\n{}{}",
+            "annotate accessapplication/web kflare.dev/deletion-policy=delete\ndelete accessapplication/web\nadvance 2m\nannotate ingress/web kflare.dev/login=ann@example.com\nadvance 5m\n{}\nadvance 2s\n{}{}",
             label("null"),
             String::from_iter((0..edits).map(edit)),
             label("\"login\""),
