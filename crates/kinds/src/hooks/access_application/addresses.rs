@@ -76,8 +76,7 @@ pub(super) fn private(wire: &Value) -> Vec<Value> {
 }
 
 /// Returns the public addresses of a spec or an object.
-#[must_use]
-pub fn uris(object: &Value) -> Vec<String> {
+pub(super) fn uris(object: &Value) -> Vec<String> {
     let listed = public(object);
     let all = listed.iter().map(|it| text(it, "uri")).chain([text(object, "domain")]);
     all.filter(|it| !it.is_empty()).map(normalized).collect()

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-pub use self::addresses::{covers, split, uris};
+pub use self::addresses::{covers, split};
 use self::addresses::{is_private, is_public, normalized};
 pub(crate) use self::login::awaited_login;
 pub use self::login::{ForeignAddresses, is_protected_by, missing_login};

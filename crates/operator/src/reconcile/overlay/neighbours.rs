@@ -5,10 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::items::Items;
-use kinds::hooks::access_application::uris;
 use kinds::hooks::dns_record::has_secret;
 use kinds::json::put;
-use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND};
+use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
 use plan::model::secret_content::hidden_title;
@@ -149,7 +148,9 @@ impl Inner {
     /// Remembers a simulated create of an object that has a hostname.
     pub(super) fn note_create(&mut self, member: &plan::Member, id: &str, object: &Value) {
         let parent = member.kind.parent().and_then(|it| member.references.get(it.field)?.found());
-        if let Some(parent) = parent.filter(|parent| !addresses(member.kind, object, parent).is_empty()) {
+        if let Some(parent) =
+            parent.filter(|parent| (member.kind.hooks.tenancy.host)(object, parent).is_some())
+        {
             let (parent, id) = (Arc::clone(parent), id.to_owned());
             let create = Create {
                 member: MemberId::new(member.kind, member.object.key()),
@@ -188,10 +189,7 @@ impl Inner {
         let hosted = |it: &Value| {
             let mut canonical = (hooks.conversion.canonical)(it, &Parents::new());
             put(&mut canonical, kind.identity.wire, kind.id_of(it).into());
-            (addresses(kind, it, parent), canonical)
-        };
-        let excludes = |new: &Value, other: &Value| {
-            kind.name == APPLICATION_KIND || (hooks.tenancy.excludes)(new, other, parent)
+            Some(((hooks.tenancy.host)(it, parent)?, canonical))
         };
         let is_new: BTreeSet<&str> = creates.iter().map(|create| create.id.as_str()).collect();
         let listed = self.neighbours.lists.get(place).into_iter().flat_map(Items::iter);
@@ -199,28 +197,20 @@ impl Inner {
         let others =
             written.iter().filter(|(id, _)| !is_new.contains(id.as_str())).filter_map(|(_, it)| it.clone());
         let mut by_host: BTreeMap<String, Vec<Value>> = BTreeMap::new();
-        for (hosts, object) in listed.chain(others).map(|object| hosted(&object)) {
-            hosts.into_iter().for_each(|host| by_host.entry(host).or_default().push(object.clone()));
+        for (host, object) in listed.chain(others).filter_map(|object| hosted(&object)) {
+            by_host.entry(host).or_default().push(object);
         }
         let mut clashes = Vec::new();
         for create in creates {
-            let Some(Some(new)) = written.get(&create.id) else { continue };
-            let (hosts, new) = hosted(new);
-            let mut beside = hosts.iter().filter_map(|host| by_host.get(host)).flatten();
-            match beside.find(|other| excludes(&new, other)) {
+            let Some((host, new)) = written.get(&create.id).and_then(|it| hosted(it.as_ref()?)) else {
+                continue;
+            };
+            let beside = by_host.entry(host).or_default();
+            match beside.iter().find(|other| (hooks.tenancy.excludes)(&new, other, parent)) {
                 Some(other) => clashes.push((create, other.clone())),
-                None => hosts.into_iter().for_each(|host| by_host.entry(host).or_default().push(new.clone())),
+                None => beside.push(new),
             }
         }
         clashes
-    }
-}
-
-/// Where an object may be in the way of another of its kind: at its hostname, or at each address of an application.
-fn addresses(kind: &Kind, object: &Value, parent: &Resource) -> Vec<String> {
-    match kind.name {
-        APPLICATION_KIND if object["type"] == "bookmark" => Vec::new(),
-        APPLICATION_KIND => uris(object),
-        _ => Vec::from_iter((kind.hooks.tenancy.host)(object, parent)),
     }
 }

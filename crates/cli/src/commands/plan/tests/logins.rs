@@ -8,7 +8,7 @@ use super::super::gate::{FailOn, failures};
 use super::audiences::view;
 use super::people::add_to_dashboard;
 use super::visitors::Edit::{Apply, Delete};
-use super::visitors::{HOST, carry_out, class, ingress, object, plan_of, resource, serve, serving, tunnel};
+use super::visitors::{HOST, carry_out, class, ingress, object, plan_of, serve, serving, tunnel};
 use super::*;
 
 const WIKI: &str = "wiki.example.com";
@@ -146,23 +146,5 @@ fn the_application_is_deleted_with_its_last_route() {
             - bob@example.com loses wiki.example.com, and keeps no host
             Plan: 0 to create, 1 to change, 3 to delete (2)
         "#]].assert_eq(&said(&deleted));
-    });
-}
-
-#[test]
-fn an_application_for_the_destination_of_another_is_blocked() {
-    let application = |name: &str, addresses: &str| {
-        let policy = "{name: Me, decision: allow, include: [{email: {email: me@example.com}}]}";
-        resource("AccessApplication", name, &format!("{addresses}, policies: [{policy}]"))
-    };
-    let office = |destination: &str| {
-        application("office", &format!("domain: office.example.com, destinations: [{{uri: {destination}}}]"))
-    };
-    serving(&office(WIKI), false, async |world| {
-        let new = application("wiki", &format!("domain: {WIKI}"));
-        let blocked = said(&plan_of(world, &Apply(new.clone())).await);
-        assert!(blocked.contains("AlreadyExists: Cloudflare does not allow"), "{blocked}");
-        let moved = said(&plan_of(world, &Apply(office("crm.example.com") + &new)).await);
-        assert!(!moved.contains("AlreadyExists"), "{moved}");
     });
 }
