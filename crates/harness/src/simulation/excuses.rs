@@ -55,7 +55,7 @@ excuses! {
     Retry: "a failing resource was retried while everything else was idle",
     EmptiedList: "a namespace that was kept out removed the last redirects from its own list",
     RefusedRoute: "a route got no rule for a host that another namespace asks for, and said so in a Warning",
-    HeldHost: "with host ownership, a route was not served at a host that another namespace has asked for, or that its Zone does not grant",
+    HeldHost: "with host ownership, a route was not served at a host that another namespace holds, or that its Zone does not grant",
     Disabled: "a disabled resource was Ready while a resource that it refers to was not",
     BlockedAdoption: "an adoption was refused, because it would remove conditions that the spec omits",
     OmittedField: "a field that the spec omits had a value that kflare had not set for this resource",

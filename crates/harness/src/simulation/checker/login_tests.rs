@@ -154,15 +154,16 @@ fn a_login_that_must_not_be_created_is_found() {
 }
 
 #[test]
-fn only_a_host_of_two_namespaces_may_go_unserved() {
+fn only_the_route_of_a_second_namespace_may_go_unserved() {
     let unserved =
         |steps: &str| found(&after_login(steps), |world| traffic::broken(world, &History::of(world)).all());
     let no_rules = r#"cf set tunnel edge {"config": {"ingress": [{"service": "http_status:404"}]}}"#;
     assert_eq!(unserved(""), "");
     assert!(unserved(no_rules).contains("leads to http_status:404"));
     assert!(unserved(&format!("cf delete record {HOST} CNAME")).contains("not one CNAME"));
-    let rival = ingress("kflare-system", &json!({}));
-    assert_eq!(unserved(&format!("{rival}\n{no_rules}")), "");
+    let rival = ingress("kflare-system", &json!({})).replace(r#""path":"/""#, r#""path":"/b""#);
+    assert_eq!(unserved(&rival), "");
+    assert!(unserved(&format!("{rival}\n{no_rules}")).contains("leads to http_status:404"));
     let elsewhere = open_rule().replace("//web.", "//other.");
     assert!(unserved(&format!("{rival}\n{elsewhere}")).contains("leads to http://other."));
     assert_refused(&[Excuse::HeldHost]);

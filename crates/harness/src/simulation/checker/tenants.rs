@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::super::object::{items, path, text};
+use super::access_model::includes as includes_host;
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -55,5 +56,10 @@ pub(super) fn is_granted_host(world: &World, namespace: &str, host: &str) -> boo
     let zones = world.kubernetes.list("Zone");
     let mut grants = zones.iter().flat_map(|zone| items(zone, "/spec/allowedReferences"));
     !world.options().operator.settings.trusted.is_tenant(namespace)
-        || grants.any(|grant| items(grant, "/hostnames").iter().any(|granted| granted == host))
+        || grants.any(|grant| {
+            items(grant, "/hostnames")
+                .iter()
+                .filter_map(Value::as_str)
+                .any(|granted| includes_host(granted, host))
+        })
 }

@@ -4,7 +4,7 @@
 //! left nothing behind. Throughout the run, no host loses a record while its Ingress exists, and no tunnel receives a
 //! configuration that cloudflared would reject.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::cloudflared::Configuration;
 use kinds::names::{self, ingress as key};
@@ -199,17 +199,33 @@ impl TrafficContext<'_> {
         let wanted: BTreeSet<String> = self.traffic.served().flat_map(recorded_hosts).collect();
         let wanted = wanted.iter().filter(|host| !host.is_empty() && !self.traffic.may_be_kept(host));
         let lacking = wanted.map(|host| (host, self.host_lacks(host))).filter(|(_, lacks)| !lacks.is_empty());
-        let unexcused = lacking.filter(|(host, _)| !Excuse::HeldHost.covers(self.is_disputed(host)));
+        let unexcused = lacking.filter(|(host, _)| !Excuse::HeldHost.covers(self.is_ungranted(host)));
         unexcused.flat_map(|(_, lacks)| lacks).collect()
     }
 
-    /// Whether host ownership may refuse a host to a route. The model of routes lets every namespace have every host.
+    /// The namespaces that have a route for a host, each with whether a Zone grants it. Without host ownership, there are none.
+    fn claimants(&self, host: &str) -> BTreeMap<String, bool> {
+        if !self.world.options().has_host_owners() {
+            return BTreeMap::new();
+        }
+        let namespaces =
+            self.traffic.served().filter(|route| hosts(route).contains(host)).map(|route| key_of(route).0);
+        namespaces
+            .map(|namespace| (namespace.clone(), tenants::is_granted_host(self.world, &namespace, host)))
+            .collect()
+    }
+
+    /// Whether no namespace that asks for a host may have it.
+    fn is_ungranted(&self, host: &str) -> bool {
+        let claimants = self.claimants(host);
+        !claimants.is_empty() && claimants.values().all(|is_granted| !is_granted)
+    }
+
+    /// Whether host ownership refuses a host to some route, while its holder has a rule. The model of routes lets every
+    /// namespace have every host.
     fn is_disputed(&self, host: &str) -> bool {
-        let versions = declaring(self.facts).flat_map(|life| &life.versions);
-        let naming = versions.filter(|version| hosts(&version.object).contains(host));
-        let namespaces = BTreeSet::from_iter(naming.map(|version| key_of(&version.object).0));
-        let is_granted = |namespace: &String| tenants::is_granted_host(self.world, namespace, host);
-        self.world.options().has_host_owners() && (namespaces.len() > 1 || !namespaces.iter().all(is_granted))
+        let has_rule = |rule: &Value| rule["hostname"] == host && rule["service"] != NOT_FOUND;
+        self.is_ungranted(host) || self.claimants(host).len() > 1 && self.rules().iter().any(has_rule)
     }
 
     fn host_lacks(&self, host: &str) -> Vec<String> {
