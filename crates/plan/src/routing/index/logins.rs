@@ -106,6 +106,7 @@ impl Index {
         let all = self.watched.topology.applications.iter().flat_map(BTreeMap::values);
         all.filter(move |other| {
             other.created.is_none()
+                && other.may_cover(host)
                 && !other.covers_url(host, "/")
                 && other.covers_below(host, &exposure.path)
         })

@@ -168,8 +168,8 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         )))
     }
 
-    /// Fails if the host is a further destination of another application. That may have just been deleted in the dashboard,
-    /// and could then not be restored. One whose `spec.domain` is the host holds its object, and can hand it over.
+    /// Fails if another application has the whole host, as a destination or as `host/*`. That may have just been deleted in the
+    /// dashboard, and could then not be restored. One whose `spec.domain` is the host holds its object, and can hand it over.
     fn ensure_is_no_destination(&self, own: &Key) -> Result<(), Obstacle> {
         let taken = self.taken.get_or_init(|| {
             let mut taken = BTreeMap::new();
