@@ -13,6 +13,7 @@
 mod logins;
 pub(crate) mod observer;
 mod read_only;
+mod resume;
 mod routing_objects;
 #[cfg(test)]
 mod tests;

@@ -40,6 +40,12 @@ pub fn is_paused(resource: &Resource) -> bool {
         || protective::attempt(&resource.metadata, Protection::Pause).is_some()
 }
 
+/// Returns true if a CloudflareAccount asks that the writes of everything that uses it wait.
+#[must_use]
+pub fn is_frozen_account(account: &Resource) -> bool {
+    forbids_writes(account.annotation(names::MANAGEMENT_POLICY))
+}
+
 /// Returns the misspelled or misplaced protections that concern the member. Its own policy overrides those on its
 /// Namespace and its account.
 pub(crate) fn attempts(member: &Member) -> impl Iterator<Item = Attempt> {
