@@ -24577,8 +24577,8 @@ spec:
                 type: object
               securityLevel:
                 description: Whether visitors are challenged. `low`, `medium` and
-                  `high` have had no effect since March 2025. If this is set, kflare
-                  also reverts Under Attack mode from the dashboard.
+                  `high` have had no effect since March 2025. kflare ends Under Attack
+                  mode only if this field has turned it on.
                 enum:
                 - "off"
                 - essentially_off

@@ -11,8 +11,9 @@ reasons! {
     Synced => None,
     /// The account's API token is valid and can read the account.
     Validated => None,
-    /// The resource has the annotation `kflare.dev/paused: "true"`, so kflare does not reconcile it. Remove the
-    /// annotation to resume.
+    /// The resource has the annotation `kflare.dev/paused: "true"`, so kflare does not reconcile it. Or its next write waits because
+    /// its account is [frozen](../incident.md), which is also an Event on a route. Resuming reverts what was changed in Cloudflare,
+    /// so see `kflare plan --all` before you remove the annotation.
     Paused => None,
     /// The resource is only observed, and the object in Cloudflare matches the spec. Also an Event on an observed
     /// Ingress.

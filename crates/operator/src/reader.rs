@@ -10,18 +10,20 @@ use cf_api::envelope;
 use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::items::Items;
 use cf_api::page::ListResult;
-use cf_api::request::Request;
+use cf_api::request::{Method, Request};
 use cf_api::token::Secret;
 use http::HeaderMap;
 use jiff::Timestamp;
 use kinds::Key;
 use kinds::table::Paging;
-use plan::model::{CredId, ReadFault};
+use plan::model::{CredId, ReadFault, unexpected_response};
 use serde_json::Value;
 
 use crate::cloudflare::transport::Transport;
 use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
 use crate::config::Config;
+use crate::credentials::Credentials;
+use crate::credentials::caller::AccountRead;
 use crate::leader::Lease;
 use crate::timings::deadline::{Parked, ReconcileTimer};
 
@@ -126,8 +128,7 @@ impl Reader {
         loop {
             let time = &ReconcileTimer::start(self.timeout, Parked::default());
             let (class, cred) = (Class::User, &self.cred);
-            let terms =
-                CallOptions { class, time, send_by: None, is_outdated: &|| false, controller: "", cred };
+            let terms = CallOptions { class, time, send_by: None, veto: &|| None, controller: "", cred };
             let fault = match self.cloudflare.exchange(&self.secret, request, terms, &parse).await {
                 Ok(response) => return Ok(response),
                 Err(CallError::Api(error)) => ReadFault::Api(error),
@@ -149,6 +150,28 @@ impl Reader {
             tokio::time::sleep(delay).await;
         }
     }
+}
+
+/// Returns the reader of token Secrets for a dry run or a command. No token counts as new, because only the operator knows that.
+#[must_use]
+pub fn credentials(cluster: kube::Client, cloudflare: &Transport, config: &Config) -> Credentials {
+    let credentials = Credentials::new(cluster, config.timings.kubernetes_request, None);
+    let Some(caller) = config.caller_token.clone() else { return credentials };
+    let (cloudflare, config) = (cloudflare.clone(), config.clone());
+    let read_account: AccountRead = Box::new(move |token, account| {
+        let reader = Reader::new(cloudflare.clone(), token, &config);
+        Box::pin(async move {
+            let answer = match Request::new(Method::Get, "/accounts/{account_id}", &[&account]) {
+                Ok(request) => reader.one(&request).await,
+                Err(_) => Err(unexpected_response()),
+            };
+            answer.map(drop).map_err(|fault| match fault {
+                ReadFault::Api(error) => error.text(),
+                ReadFault::Cause(cause) => cause.to_string(),
+            })
+        })
+    });
+    credentials.with_caller(caller, read_account)
 }
 
 /// Whether a read may succeed if it is repeated.

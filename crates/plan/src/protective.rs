@@ -133,10 +133,10 @@ pub fn attempt(metadata: &Meta, protection: Protection) -> Option<Attempt> {
     attempts(metadata).find(|attempt| attempt.protection == protection)
 }
 
-/// Returns the attempts on a CloudflareAccount. It can be paused, but has no object to retain or observe.
+/// Returns the attempts on a CloudflareAccount. It can be paused or frozen, but has no object to retain.
 pub fn on_account(account: &Meta) -> impl Iterator<Item = Attempt> {
     let all = entries(account).flat_map(|entry| recognized(entry, Some(("account", &account.name))));
-    all.filter(|attempt| attempt.protection != Protection::Pause)
+    all.filter(|attempt| attempt.protection == Protection::Retain)
 }
 
 /// Returns the attempts on a class of this kind, such as an IngressClass.

@@ -10,7 +10,7 @@ use crate::model::finding::{Remark, has_remark};
 use crate::model::{
     Event, FieldDiff, Hold, Member, Snapshot, context, followed, host_claims, policy, private_network,
 };
-use crate::ownership::{registration, stored_form};
+use crate::ownership::{freeze, registration, stored_form};
 use crate::shape;
 
 /// Returns the warnings for the Ready message of a member that is in sync, apart from these `stored` forms.
@@ -28,6 +28,7 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         member.login_warning.clone(),
         remark,
         waits_for(member),
+        shape::under_attack::remark(member),
         missing_cloudflared(member),
         // An object that was there before the grants stays.
         private_network::ensure_may_publish(member, live, &Value::Null).err().map(|hold| hold.message),
@@ -72,6 +73,8 @@ pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
         Some(Remark::RateLimited)
     } else if matches!(hold.reason, Reason::Paused | Reason::InvalidSpec) && is_standby() {
         Some(Remark::StandbyNotReady)
+    } else if freeze::is_cause_of(member, hold) {
+        Some(Remark::Frozen)
     } else if hold.is_ignored {
         Some(Remark::NotApplied)
     } else {

@@ -24,7 +24,9 @@ use crate::model::{
     followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
-use crate::ownership::{claim, issued_secret, keeping, protection, registration, stored_form, successor};
+use crate::ownership::{
+    claim, freeze, issued_secret, keeping, protection, registration, stored_form, successor,
+};
 use crate::{limits, remarks, shape};
 
 /// Separates the message of a Ready resource from its warnings.
@@ -370,7 +372,7 @@ fn other_conditions(
     (warnings, standby): (&[String], Option<Remark>),
     now: Timestamp,
     like_ready: impl Fn(&str) -> Value,
-) -> [(&'static str, Option<Value>); 7] {
+) -> [(&'static str, Option<Value>); 8] {
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let awaits_prune =
         hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(&member.object, now);
@@ -405,12 +407,16 @@ fn other_conditions(
         when(hold.is_some_and(|hold| hold.awaits_peer), names::AWAITING_PEER),
         (names::RECORD_SHARED, shared),
         (names::HAS_PEERS, peers),
+        (names::UNDER_ATTACK, shape::under_attack::condition(member, now)),
         (names::FINDING_CONDITION, finding),
     ]
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
     let synced = match member.kind.lifecycle {
+        Lifecycle::Observed if policy::is_frozen_account(&member.object) => {
+            "the API token is valid and can read the account, which is frozen".to_owned()
+        }
         Lifecycle::Observed => "the API token is valid and can read the account".to_owned(),
         _ if policy::is_observed(member) => {
             format!("{} matches Cloudflare, and is only observed", member.kind.name)
@@ -451,6 +457,14 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         };
     };
     match (hold.reason.retry(), hold.retry_after) {
+        // The freeze began during this reconcile, and the next one may have a token to renew.
+        _ if freeze::is_cause_of(member, hold) && freeze::hold(member).is_none() => {
+            NextCheck::After(limits::CATCH_UP_DELAY, Class::Retry)
+        }
+        (_, after) if freeze::is_cause_of(member, hold) => {
+            let renewal = (shape::of(member.kind).next_check)(member, now);
+            renewal.into_iter().chain(after).min().map_or(NextCheck::Drift, NextCheck::Unsettled)
+        }
         // Waiting for the rate limit is not an error, and Cloudflare has said for how long.
         (_, Some(after)) if hold.reason == Reason::RateLimited => {
             NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))

@@ -122,6 +122,9 @@ pub enum TransportFailure {
     /// Not sent: this process is no longer the leader, so it must not write.
     #[error("no longer the leader")]
     NotLeader,
+    /// Not sent: a CloudflareAccount asks that all writes to its account wait.
+    #[error("the account is frozen")]
+    Frozen,
     /// Not sent: there is no usable API token.
     #[error("no usable API token")]
     NoCredentials,
@@ -143,6 +146,7 @@ impl TransportFailure {
             | TransportFailure::OutOfTime
             | TransportFailure::BudgetExhausted
             | TransportFailure::NotLeader
+            | TransportFailure::Frozen
             | TransportFailure::NoCredentials
             | TransportFailure::Malformed => false,
         }

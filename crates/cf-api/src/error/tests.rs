@@ -89,6 +89,7 @@ fn only_what_surely_did_not_run_may_be_sent_again() {
         TransportFailure::OutOfTime,
         TransportFailure::BudgetExhausted,
         TransportFailure::NotLeader,
+        TransportFailure::Frozen,
         TransportFailure::NoCredentials,
         TransportFailure::Malformed,
     ] {

@@ -14,7 +14,8 @@ use operator::cache::object::namespace_labels;
 use operator::cache::slice;
 use operator::preview::{RoutingObjects, World, routing_view};
 use plan::connector;
-use plan::model::policy::is_paused;
+use plan::model::policy::{BEFORE_RESUMING, is_frozen_account, is_paused};
+use plan::model::resources::account_kind;
 use plan::publisher::Sources;
 use plan::routing::index::view::RoutingView;
 use plan::routing::model::{DefaultTunnel, DefaultTunnelAccess, Objects, RoutingConfig, Selection, Watched};
@@ -222,6 +223,16 @@ impl Snapshot {
 
     pub(crate) fn all(&self, kind: &'static str) -> impl Iterator<Item = &Resource> {
         self.objects.range((kind, Key::default())..).take_while(move |(id, _)| id.0 == kind).map(|(_, it)| it)
+    }
+
+    /// Returns the name of each CloudflareAccount that asks for a freeze, and what that means.
+    pub(crate) fn frozen_accounts(&self) -> BTreeMap<String, String> {
+        let meaning = format!(
+            "frozen by annotation {}, so all writes and deletions wait, and failover is off; {BEFORE_RESUMING}",
+            names::MANAGEMENT_POLICY
+        );
+        let frozen = self.all(account_kind()).filter(|account| is_frozen_account(account));
+        frozen.map(|account| (account.metadata.name.clone(), meaning.clone())).collect()
     }
 
     /// Returns the failing resource that this one waits for, if it waits for any.

@@ -34,6 +34,7 @@ pub(crate) fn declared(snapshot: &Snapshot) -> Declared {
         surroundings: Surroundings {
             is_sandbox: snapshot.is_sandbox,
             observes_only: config.settings.observes_only,
+            has_frozen_account: !snapshot.frozen_accounts().is_empty(),
             is_operator_stopped: snapshot.stopped_operator().is_some(),
             unread: snapshot.unread.keys().copied().collect(),
         },

@@ -17,6 +17,9 @@ pub(crate) struct Report {
     pub(crate) time: String,
     /// The name of the kubeconfig context, or else the API server's address.
     pub(crate) cluster: String,
+    /// The CloudflareAccounts that ask for a freeze, each with what that means.
+    #[serde(rename = "frozenAccounts", skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) frozen_accounts: BTreeMap<String, String>,
     /// Whether the operator's Deployment was found, and which it is.
     pub(crate) operator: Health,
     #[serde(rename = "hostCheck")]
@@ -105,7 +108,10 @@ impl Report {
         let own = [&self.operator, &self.host_check.health]
             .into_iter()
             .filter(|health| health.state == State::Warning);
-        self.hosts_in(State::Warning) + self.resources_in(State::Warning) + own.count()
+        self.hosts_in(State::Warning)
+            + self.resources_in(State::Warning)
+            + own.count()
+            + self.frozen_accounts.len()
     }
 }
 

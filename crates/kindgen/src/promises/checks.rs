@@ -98,6 +98,31 @@ pub(super) fn held_deletion(list: &mut Checklist<'_>) {
     {
         return;
     }
+    if let Some((subject, scenario)) = with_edit(list, include_str!("held_deletion.in")) {
+        list.add(&subject, scenario);
+    }
+}
+
+pub(super) fn freeze(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    let deletion = match table.lifecycle {
+        Lifecycle::Observed => return,
+        Lifecycle::Managed => include_str!("freeze_deletion.in"),
+        // A publisher has no finalizer, because its records always stay.
+        Lifecycle::Publishing => "",
+    };
+    // Deleting settings changes nothing. Any other object must be gone, and so was neither orphaned nor adopted.
+    let words = [("afterwards", if table.routes.settings.is_some() { "same" } else { "differs" }.to_owned())];
+    let template = [include_str!("freeze.in"), deletion].concat();
+    list.add("sample", Scene::usual(list).map(|scene| scene.fill(&template, &words)));
+    if let Some((subject, scenario)) = with_edit(list, include_str!("freeze_edit.in")) {
+        list.add(&subject, scenario);
+    }
+}
+
+/// Fills a template with an edit that has an effect in Cloudflare, and returns it with its subject. `None` if there is no such edit.
+fn with_edit(list: &Checklist<'_>, template: &str) -> Option<(String, Result<String, String>)> {
+    let table = &list.kind.table;
     let fill = |scene: &Scene<'_>, without: &Value, with: &Value| {
         // The field may take the place of another, which the merge patch must remove.
         let mut edit = with.clone();
@@ -108,19 +133,18 @@ pub(super) fn held_deletion(list: &mut Checklist<'_>) {
             ("apply without", scene.with_spec(without).apply()),
             ("edit", json!({ "spec": edit }).to_string()),
         ];
-        scene.fill(include_str!("held_deletion.in"), &words)
+        scene.fill(template, &words)
     };
     let is_checked =
         |field: &&Field| field.name != "position" && super::exemption(table, "unset", &field.name).is_none();
     if let Some(field) = sent_fields(table).find(is_checked) {
         let scenario = field_scene(list, &[field])
             .map(|(scene, without)| fill(&scene, &without, &scene.resource.object["spec"]));
-        list.add(&field.name, scenario);
-    } else if let Ok(scene) = Scene::usual(list)
-        && let Some((renamed, true)) = other_key(table, &scene.resource.object["spec"])
-    {
-        list.add("key", Ok(fill(&scene, &scene.resource.object["spec"], &renamed)));
+        return Some((field.name.clone(), scenario));
     }
+    let scene = Scene::usual(list).ok()?;
+    let (renamed, true) = other_key(table, &scene.resource.object["spec"])? else { return None };
+    Some(("key".to_owned(), Ok(fill(&scene, &scene.resource.object["spec"], &renamed))))
 }
 
 pub(super) fn dependency(list: &mut Checklist<'_>) {

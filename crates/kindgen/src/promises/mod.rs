@@ -30,7 +30,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 14] = [
+pub const PROMISES: [Promise; 15] = [
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",
@@ -96,6 +96,11 @@ pub const PROMISES: [Promise; 14] = [
         name: "held-deletion",
         rule: "An edit is applied while the resource's deletion waits",
         derive: checks::held_deletion,
+    },
+    Promise {
+        name: "freeze",
+        rule: "A create, an edit and a deletion wait while the account is frozen, and go on when it is resumed",
+        derive: checks::freeze,
     },
 ];
 

@@ -196,6 +196,8 @@ pub const HAS_PEERS: &str = "HasPeers";
 pub const FINDING_CONDITION: &str = "Finding";
 /// The condition type of a DNSRecord whose record external-dns regards as its own.
 pub const RECORD_SHARED: &str = "RecordShared";
+/// The condition type of a resource whose spec has turned on Under Attack mode, and so may end it.
+pub const UNDER_ATTACK: &str = "UnderAttack";
 /// Default name of the leader election Lease.
 pub const LEASE: &str = "a634e97e.kflare.dev";
 

@@ -5,6 +5,7 @@ pub mod census;
 mod chain;
 mod claims;
 mod facts;
+mod freeze;
 mod holdings;
 mod hosts;
 mod inputs;
@@ -56,6 +57,8 @@ pub struct ObjectSummary {
     pub reconcile_at: Option<u64>,
     /// Whether it is a list that rules must wait for.
     pub lacks_first_items: bool,
+    /// For a CloudflareAccount that asks for a freeze: its account ID.
+    pub frozen_account: Option<Arc<str>>,
 }
 
 /// The effect of an update or deletion on a cached object.
@@ -130,20 +133,8 @@ impl Cache {
     #[must_use]
     pub fn new(kinds: &[&'static Kind]) -> Self {
         let store = |kind: &&'static Kind| {
-            let kind = *kind;
-            let (rows, claims, blocked_by_cloudflare) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
-            (
-                kind.name,
-                Store {
-                    kind,
-                    rows,
-                    claims,
-                    blocked_by_cloudflare,
-                    example: None,
-                    synced: false,
-                    list_began: 0,
-                },
-            )
+            let (rows, claims, blocked_by_cloudflare, example, synced, list_began) = Default::default();
+            (kind.name, Store { kind, rows, claims, blocked_by_cloudflare, example, synced, list_began })
         };
         Self { stores: kinds.iter().map(store).collect(), ..Self::default() }
     }

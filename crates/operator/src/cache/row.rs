@@ -102,6 +102,7 @@ impl Row {
             && policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY));
         let claim =
             kind.external_id(resource).filter(|_| kind.identity.spec.is_none() && !only_observes).map(shared);
+        let is_frozen = kind.secret.is_some() && policy::is_frozen_account(resource);
         let json = serde_json::to_vec(resource).ok()?;
         if ready {
             example.get_or_insert_with(|| json.as_slice().into());
@@ -133,6 +134,7 @@ impl Row {
                 is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
                 reconcile_at: resource.annotation(names::RECONCILE_AT).map(|value| object::digest(&value)),
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),
+                frozen_account: is_frozen.then(|| external.clone()).flatten(),
             },
             phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(shared),

@@ -35,7 +35,6 @@ use self::transport::{Transport, TransportError};
 use crate::clock::Clock;
 use crate::credentials::entropy::Entropy;
 use crate::leader::Lease;
-use crate::limits::SNAPSHOT_WAIT_MAX;
 use crate::telemetry::error_chain::ErrorChain;
 use crate::telemetry::metrics::{Deferral, Metrics};
 use crate::timings::deadline::ReconcileTimer;
@@ -64,8 +63,8 @@ pub struct CallOptions<'p> {
     /// The latest time at which to send the request. After it, the creating annotation would not prove that kflare
     /// created the object.
     pub send_by: Option<Timestamp>,
-    /// Whether the request was planned from a state that has changed since. It is then not sent after a long wait.
-    pub is_outdated: &'p (dyn Fn() -> bool + Sync),
+    /// Returns the reason not to send the request after all. It is asked last, after any wait for the budget.
+    pub veto: &'p (dyn Fn() -> Option<TransportFailure> + Sync),
     /// The kind or projection that the request is made for.
     pub controller: &'static str,
     /// Where the request's token is stored.
@@ -300,7 +299,6 @@ impl Cloudflare {
         let is_late = || {
             deadline.is_some_and(|deadline| Instant::now() >= deadline)
                 || terms.send_by.is_some_and(|send_by| (self.clock)() >= send_by)
-                || terms.time.waited() > SNAPSHOT_WAIT_MAX && (terms.is_outdated)()
         };
         let mut throttled = false;
         loop {
@@ -310,7 +308,10 @@ impl Cloudflare {
                 () = terms.time.over() => return Err(TransportFailure::OutOfTime.into()),
                 place = token.in_flight.acquire() => place.map_err(|_| TransportFailure::OutOfTime)?,
             };
-            // There is no further wait between this check and sending the request.
+            // There is no further wait between these checks and sending the request.
+            if let Some(cause) = (terms.veto)() {
+                return Err(cause.into());
+            }
             if is_late() {
                 return Err(TransportFailure::BudgetExhausted.into());
             }

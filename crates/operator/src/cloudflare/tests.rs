@@ -77,8 +77,7 @@ async fn call_with(
     let secret = Secret::parse(token).unwrap();
     let request = Request::new(method, "/zones", &[]).unwrap();
     let cred = &crate::credentials::flag_token();
-    let options =
-        CallOptions { class: Class::User, time, send_by, is_outdated: &|| false, controller: "Zone", cred };
+    let options = CallOptions { class: Class::User, time, send_by, veto: &|| None, controller: "Zone", cred };
     cloudflare.call(&secret, &request, options).await
 }
 

@@ -208,7 +208,7 @@ impl<'c> HostReader<'c> {
         let (cloudflare, time, (cred, token)) =
             (&self.context.sender.cloudflare, &self.timer(), &self.tokens[position]);
         let options =
-            CallOptions { class, time, send_by: None, is_outdated: &|| false, controller: CONTROLLER, cred };
+            CallOptions { class, time, send_by: None, veto: &|| None, controller: CONTROLLER, cred };
         let fault = |error| match error {
             CallError::Api(error) => ReadFault::Api(error),
             CallError::NoAnswer(cause) => ReadFault::Cause(cause),

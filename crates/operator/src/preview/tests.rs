@@ -98,13 +98,13 @@ async fn a_sender_behind_the_ways_of_a_preview_can_only_read() {
     for method in [Method::Post, Method::Put, Method::Patch, Method::Delete] {
         let call = Call::new(method, "/zones", &[]).unwrap();
         let act = act(plan::Request::Cloudflare { cred: cred(), call }, Write::Create(json!({})));
-        let outcome = context.sender.act(&act, Class::User, &tokens, &time, &|| false).await;
+        let outcome = context.sender.act(&act, Class::User, &tokens, &time, &|| None).await;
         assert_eq!(outcome, Outcome::NotSent(TransportFailure::Malformed));
     }
     for target in [Target::Kind(member().kind), Target::Secret] {
         let patch = Patch::merge(target, member().key, json!({}));
         let act = act(plan::Request::Kubernetes(patch), Write::Prepare);
-        let outcome = context.sender.act(&act, Class::User, &tokens, &time, &|| false).await;
+        let outcome = context.sender.act(&act, Class::User, &tokens, &time, &|| None).await;
         assert!(!matches!(outcome, Outcome::Done(_)), "{outcome:?}");
     }
     let kind = kinds::kind(member().kind).unwrap();

@@ -128,7 +128,7 @@ impl Uninstaller {
             if !self.old.may_send() {
                 return Err(failed("lost the Lease of STRRL's ingress controller".to_owned()));
             }
-            match self.sender.act(act, Class::User, tokens, &time, &|| false).await {
+            match self.sender.act(act, Class::User, tokens, &time, &|| None).await {
                 Outcome::Done(_) | Outcome::Gone => {}
                 Outcome::Refused(error) => return Err(failed(error.text())),
                 Outcome::NotSent(cause) | Outcome::Unknown(cause) => return Err(failed(cause.to_string())),

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use cf_api::budget::Class;
+use cf_api::error::TransportFailure;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::audit::{self, ChangeRecord};
@@ -12,6 +13,7 @@ use plan::{Act, Event, Member, MemberId, Outcome, Read, ReadResponse, Snapshot};
 
 use crate::cache::object;
 use crate::credentials::Tokens;
+use crate::limits::SNAPSHOT_WAIT_MAX;
 use crate::reconcile::Context;
 use crate::reconcile::overlay::{Collection, Overlay};
 use crate::reconcile::send::WriteError;
@@ -60,18 +62,23 @@ impl Context {
         }
     }
 
-    /// Sends an act on a collection for a unit derived from routes, or simulates it in a dry run.
+    /// Sends an act on a collection for a unit derived from routes, or simulates it in a dry run. `account` is the ID
+    /// of the Cloudflare account that it writes to.
     pub(crate) async fn act_at(
         &self,
         place: &Collection,
         act: &Act,
+        account: &str,
         class: Class,
         tokens: &Tokens,
         time: &ReconcileTimer,
     ) -> Outcome {
         match &self.effects {
-            // Any route queues these units again, so dropping outdated writes could starve them.
-            Effects::Sent(_) => self.sender.act(act, class, tokens, time, &|| false).await,
+            Effects::Sent(_) => {
+                // Any route queues these units again, so dropping outdated writes could starve them.
+                let veto = || self.is_frozen(account).then_some(TransportFailure::Frozen);
+                self.sender.act(act, class, tokens, time, &veto).await
+            }
             Effects::DryRun(overlay) => overlay.act_at(place, act, &self.shared),
         }
     }
@@ -92,6 +99,7 @@ impl Context {
                 None => {
                     let answer = self.sender.read(read, account, tokens, time).await;
                     self.note_assumption(overlay, (read, &answer), account, tokens, time).await;
+                    let answer = self.assume_issued(overlay, snapshot, (read, answer), tokens);
                     overlay.corrected(snapshot, read, answer)
                 }
             },
@@ -128,8 +136,8 @@ impl Context {
     ) -> Outcome {
         match &self.effects {
             Effects::Sent(status) => {
-                let is_outdated = || act.parts.iter().any(|part| self.has_changed(snapshot, &part.member));
-                let outcome = self.sender.act(act, class, tokens, time, &is_outdated).await;
+                let veto = || act.parts.iter().find_map(|part| self.veto(snapshot, &part.member, time));
+                let outcome = self.sender.act(act, class, tokens, time, &veto).await;
                 status.record(&audit::resources::changes(snapshot, act, &outcome), |kind, key| {
                     let member = snapshot.members.get(&MemberId { kind, key: key.clone() })?;
                     Some((object::api_resource(member.kind), member.object.clone()))
@@ -139,7 +147,7 @@ impl Context {
             Effects::DryRun(overlay) => {
                 let validation = overlay.validation(snapshot, act, &self.shared.lock().cache);
                 if let Some(validation) = validation {
-                    match self.sender.act(&validation, class, tokens, time, &|| false).await {
+                    match self.sender.act(&validation, class, tokens, time, &|| None).await {
                         Outcome::Done(_) => {}
                         Outcome::Refused(error) if overlay.explains(snapshot, act, &error) => {}
                         failed => return failed,
@@ -151,13 +159,25 @@ impl Context {
         }
     }
 
+    fn is_frozen(&self, account: &str) -> bool {
+        self.shared.lock().cache.frozen_by(account).is_some()
+    }
+
+    /// Returns the reason not to send a member's write, if something has changed since the snapshot.
+    fn veto(&self, snapshot: &Snapshot, id: &MemberId, time: &ReconcileTimer) -> Option<TransportFailure> {
+        // Writes that follow a successful create are always sent, so that the status records the new object.
+        let member = snapshot.members.get(id).filter(|member| !member.progress.create.done)?;
+        // A write that was planned during the freeze, such as a renewal, is one that goes on.
+        if member.frozen_by.is_none() && super::account_id(member).is_some_and(|id| self.is_frozen(id)) {
+            return Some(TransportFailure::Frozen);
+        }
+        let is_outdated = time.waited() > SNAPSHOT_WAIT_MAX && self.has_changed(id, member);
+        is_outdated.then_some(TransportFailure::BudgetExhausted)
+    }
+
     /// Whether a member has been queued again or its account has been edited since the snapshot. The account's own
     /// reconcile, which would queue the member, may be waiting for the same budget.
-    fn has_changed(&self, snapshot: &Snapshot, id: &MemberId) -> bool {
-        // Writes that follow a successful create are always sent, so that the status records the new object.
-        let Some(member) = snapshot.members.get(id).filter(|member| !member.progress.create.done) else {
-            return false;
-        };
+    fn has_changed(&self, id: &MemberId, member: &Member) -> bool {
         let state = self.shared.lock();
         let is_edited = |account: &Resource| {
             let now = state.cache.get(account_kind(), &account.key());

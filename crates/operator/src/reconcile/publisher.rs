@@ -140,9 +140,8 @@ impl Run<'_> {
         }
         sync.select();
         while let Some(act) = sync.next_act() {
-            let outcome = context
-                .act_at(&(RECORD_KIND, zone.to_owned()), &act, class_of(snapshot, &act), tokens, time)
-                .await;
+            let (place, class) = ((RECORD_KIND, zone.to_owned()), class_of(snapshot, &act));
+            let outcome = context.act_at(&place, &act, account, class, tokens, time).await;
             self.has_written |= matches!(outcome, Outcome::Done(_));
             let changes = sync.absorb(&act, &outcome, context.shared.lock().age());
             context.record(&changes, |kind, key| self.find(kind, key));

@@ -87,7 +87,7 @@ impl Sender {
             class: read.class,
             time,
             send_by: None,
-            is_outdated: &|| false,
+            veto: &|| None,
             controller,
             cred: &read.cred,
         };
@@ -160,14 +160,14 @@ impl Sender {
         Ok(ReadResponse::Many { items: listed.items, one_page })
     }
 
-    /// Sends an act and returns its outcome. See [`CallOptions::is_outdated`] for the last argument.
+    /// Sends an act and returns its outcome. See [`CallOptions::veto`] for the last argument.
     pub async fn act(
         &self,
         act: &Act,
         class: Class,
         tokens: &Tokens,
         time: &ReconcileTimer,
-        is_outdated: &(dyn Fn() -> bool + Sync),
+        veto: &(dyn Fn() -> Option<TransportFailure> + Sync),
     ) -> Outcome {
         match &act.request {
             Request::Cloudflare { cred, call } => {
@@ -175,7 +175,7 @@ impl Sender {
                     return Outcome::NotSent(TransportFailure::NoCredentials);
                 };
                 let controller = act.parts.first().map_or("", |part| part.member.kind);
-                let terms = CallOptions { class, time, send_by: act.send_by, is_outdated, controller, cred };
+                let terms = CallOptions { class, time, send_by: act.send_by, veto, controller, cred };
                 match self.cloudflare.call(secret, call, terms).await {
                     Ok(answer) if act.parts.len() > 1 => batch_reply(call, answer),
                     Ok(answer) => Outcome::Done(Reply::Cloudflare(answer.result)),

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use cf_api::budget::Class;
+use cf_api::error::TransportFailure;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
 use plan::audit::Action;
 use plan::model::{Act, MemberId, Outcome, Projection, Request, Target, Write};
@@ -94,8 +95,9 @@ impl<'c> ReconcileContext<'c> {
             };
             let expected = base.and_then(|base| reconcile::expected(&base, act));
             reconcile::expect_watch_event(context, act, expected);
-            let outcome =
-                context.act_at(&Collection::default(), act, self.class, &self.tokens, &self.time).await;
+            let outcome = context
+                .act_at(&Collection::default(), act, &self.account, self.class, &self.tokens, &self.time)
+                .await;
             reconcile::note(context, act, &outcome, expected);
             return outcome;
         }
@@ -106,8 +108,10 @@ impl<'c> ReconcileContext<'c> {
             (Projection::TunnelRules, _) => Operation::UpdateTunnelConfiguration,
             _ => Operation::Tunnel,
         };
-        let outcome = context.act_at(&self.place(operation), act, self.class, &self.tokens, &self.time).await;
-        if !matches!(outcome, Outcome::Done(_)) {
+        let outcome = context
+            .act_at(&self.place(operation), act, &self.account, self.class, &self.tokens, &self.time)
+            .await;
+        if !matches!(outcome, Outcome::Done(_) | Outcome::NotSent(TransportFailure::Frozen)) {
             self.metrics().failed(operation);
         }
         outcome

@@ -341,6 +341,9 @@ impl Resources for Cache {
     fn get(&self, kind: &'static str, key: &Key) -> Lookup<Resource> {
         self.get(kind, key)
     }
+    fn is_frozen(&self, account: &str) -> bool {
+        self.frozen_by(account).is_some()
+    }
     fn is_going(&self, member: &MemberId) -> bool {
         self.is_going(member)
     }

@@ -143,7 +143,11 @@ impl State {
     pub(crate) fn declared_so_far(&self) -> Declared {
         let unread = self.cache.unlisted.iter().map(|kind| kind.name).collect();
         Declared {
-            surroundings: Surroundings { unread, ..Surroundings::default() },
+            surroundings: Surroundings {
+                unread,
+                has_frozen_account: self.cache.has_frozen_account(),
+                ..Surroundings::default()
+            },
             resources: self.cache.facts(),
             routes: self.routing.as_ref().and_then(Routes::of_index),
             services: Some(match &self.routing {

@@ -459,6 +459,7 @@ impl State {
         }
         if change.member.kind == account_kind() {
             self.budgets.set_accounts(&self.cache.account_tokens());
+            self.wake_after_freeze(change);
         }
         if plan::model::resources::names_tunnels(change.member.kind) {
             self.survey();

@@ -102,6 +102,15 @@ impl State {
         }
     }
 
+    /// Enqueues everything in an account whose freeze has ended. Its start enqueues nothing, because that would read every
+    /// object while a person needs the rate limit.
+    pub(super) fn wake_after_freeze(&mut self, change: &Change) {
+        let before = change.before.as_ref().and_then(|seen| seen.frozen_account.as_deref());
+        let Some(account) = before.filter(|account| self.cache.frozen_by(account).is_none()) else { return };
+        self.wake_all(self.cache.in_account(account).into_iter().collect());
+        self.update_routing_index(|index, wakes| index.wake_account(account, wakes));
+    }
+
     /// Enqueues the tunnels and zones that are affected by a resource's claim on a Cloudflare object.
     pub(super) fn wake_routes(&mut self, change: &Change) {
         // The decision of a policy shows only in its own spec.

@@ -10,7 +10,9 @@ use crate::model::{
     ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy, unresolved,
 };
 use crate::ownership::patches::annotate;
-use crate::ownership::{clear_deleting, keeping, read_only, registration, synced, take_back_create_intent};
+use crate::ownership::{
+    clear_deleting, freeze, keeping, read_only, registration, synced, take_back_create_intent,
+};
 use crate::shape;
 
 /// Returns the next step for a member.
@@ -75,12 +77,18 @@ fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestam
         };
     }
     let next = if member.is_in_teardown() {
+        if member.object.has_finalizer()
+            && let Some(hold) = freeze::hold(member)
+        {
+            return Step::Held(hold);
+        }
         deletion::step(&DeleteTask { snapshot, id, member, now })
     } else {
         apply(snapshot, id, member, now)
     };
     let mut step = next.unwrap_or_else(Step::Held);
     read_only::guard(member, &mut step);
+    freeze::guard(member, &mut step);
     step
 }
 

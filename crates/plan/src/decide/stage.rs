@@ -17,7 +17,7 @@ use crate::model::{
     Act, CreateIntent, CredId, Decision, Member, MemberCall, MemberId, MemberStep, Part, Patch, Proof,
     Request, Snapshot, Step, Target, Write, batch, reading_context, secret_content,
 };
-use crate::ownership::{read_only, registration};
+use crate::ownership::{freeze, read_only, registration};
 use crate::{registry, shape};
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
@@ -105,6 +105,10 @@ pub(crate) fn steps<'s>(
     for (_, member, step) in &mut steps {
         read_only::guard(member, step);
         registration::guard_move(member, step);
+        // Arranging can add a move. The only writes of a token that get this far are those that go on during a freeze.
+        if !member.kind.traits().is_credential && member.kind.once().is_none() {
+            freeze::guard(member, step);
+        }
         if let Step::Cloudflare(_, planned) = step {
             planned.iter_mut().for_each(|planned| secret_content::hide_in_diffs(member, &mut planned.why));
         }

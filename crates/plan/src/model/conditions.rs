@@ -18,7 +18,7 @@ pub(crate) fn transition_time(old: &Resource, name: &str, state: &str, now: Time
 }
 
 /// Sets `Ready`, and sets or removes kflare's other conditions. Those of other writers are left unchanged.
-pub(crate) fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 7]) {
+pub(crate) fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 8]) {
     let mut list = match status["conditions"].take() {
         Value::Array(list) => list,
         _ => Vec::new(),

@@ -112,6 +112,11 @@ pub enum Impact {
     Error,
 }
 
+/// Whether a Warning with this reason says that a write for a route has not been made.
+pub(crate) const fn is_unwritten(reason: Reason) -> bool {
+    matches!(reason, Reason::CloudflareSyncFailed | Reason::Paused)
+}
+
 /// What a Warning about a route means. Its Event stores this as JSON in the annotation `kflare.dev/finding`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Finding {
@@ -157,6 +162,7 @@ impl Finding {
             Reason::AccessNotReady => (Step::Access, Impact::Error),
             Reason::AccessTokenRefused => (Step::Access, Impact::Advice),
             Reason::CloudflareSyncFailed
+            | Reason::Paused
             | Reason::OwnerConflict
             | Reason::TunnelAlreadyConfigured
             | Reason::TunnelConfigurationConflict => (Step::Tunnel, Impact::Unapplied),
@@ -245,10 +251,12 @@ pub enum Remark {
     TunnelDown,
     /// Its object works, but Cloudflare has ignored an edit that would not have kept anyone out.
     NotApplied,
+    /// Its next write, or its deletion, waits because its account is frozen.
+    Frozen,
 }
 
 impl Remark {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Advice,
         Self::ZonePaused,
         Self::RateLimited,
@@ -258,6 +266,7 @@ impl Remark {
         Self::StandbyNotReady,
         Self::TunnelDown,
         Self::NotApplied,
+        Self::Frozen,
     ];
 
     /// The reason of the condition.
@@ -273,6 +282,7 @@ impl Remark {
             Self::StandbyNotReady => "StandbyNotReady",
             Self::TunnelDown => "TunnelDown",
             Self::NotApplied => "NotApplied",
+            Self::Frozen => "Frozen",
         }
     }
 }

@@ -90,6 +90,7 @@ impl Hold {
             TransportFailure::BudgetExhausted => {
                 Self::new(Reason::RateLimited, format!("cannot {doing}: {cause}"))
             }
+            TransportFailure::Frozen => Self::new(Reason::Paused, format!("cannot {doing}: {cause}")),
             _ => Self::new(Reason::APIError, format!("cannot {doing}: {cause}{NEXT_TRY}")),
         }
     }

@@ -40,11 +40,16 @@ pub fn is_paused(resource: &Resource) -> bool {
         || protective::attempt(&resource.metadata, Protection::Pause).is_some()
 }
 
-/// Returns true if a CloudflareAccount asks that the writes of everything that uses it wait.
+/// Returns true if a CloudflareAccount asks that the writes of everything that uses it wait, or evidently meant to.
 #[must_use]
 pub fn is_frozen_account(account: &Resource) -> bool {
     forbids_writes(account.annotation(names::MANAGEMENT_POLICY))
+        || protective::attempt(&account.metadata, Protection::Observe).is_some()
 }
+
+/// Tells a person how to end a pause or a freeze without losing a repair.
+pub const BEFORE_RESUMING: &str = "resuming reverts what was changed in Cloudflare, so first see `kflare plan --all`, and keep \
+                                   changes with `kflare export --changed`";
 
 /// Returns the misspelled or misplaced protections that concern the member. Its own policy overrides those on its
 /// Namespace and its account.

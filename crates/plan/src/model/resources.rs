@@ -24,6 +24,8 @@ pub trait Resources {
     fn all(&self, kind: &'static str) -> Vec<MemberId>;
     /// One resource.
     fn get(&self, kind: &'static str, key: &Key) -> Lookup<Resource>;
+    /// Whether the Cloudflare account with this ID is frozen.
+    fn is_frozen(&self, account: &str) -> bool;
     /// Whether a resource is being deleted.
     fn is_going(&self, member: &MemberId) -> bool;
     /// The ID of a resource's Cloudflare object.

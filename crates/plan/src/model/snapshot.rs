@@ -177,6 +177,8 @@ pub struct Member {
     pub published: Option<Box<Published>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
     pub account: Lookup<Arc<Resource>>,
+    /// The CloudflareAccount that freezes the member's account. It may be another than `account`, with the same account ID.
+    pub frozen_by: Option<Box<Key>>,
     /// The labels of the resource's namespace.
     pub namespace: Lookup<BTreeMap<String, String>>,
     /// The labels of the parent's namespace, if that is another one.
@@ -284,6 +286,7 @@ impl Member {
             ignored_registry: None,
             published: None,
             account: Lookup::Unread,
+            frozen_by: None,
             namespace: Lookup::Unread,
             parent_namespace: Lookup::Unread,
             unwatched: None,

@@ -4,6 +4,7 @@ pub(crate) mod claim;
 pub(crate) mod connector;
 pub(crate) mod creating;
 pub(crate) mod fingerprint;
+pub(crate) mod freeze;
 pub mod issued_secret;
 pub(crate) mod keeping;
 pub(crate) mod only_copy;

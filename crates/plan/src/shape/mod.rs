@@ -14,6 +14,7 @@ mod singleton;
 mod status;
 mod switches;
 mod token;
+pub(crate) mod under_attack;
 mod upload;
 
 use kinds::Kind;

@@ -11,6 +11,7 @@ use super::live::Live;
 use super::result::{Found, Host, Link, Repair, Trace};
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Finding, Impact, Scope, Step};
+use crate::model::policy::BEFORE_RESUMING;
 
 /// A way in which Cloudflare does not serve a host as the cluster says.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -127,7 +128,13 @@ fn with_repair(facts: &Facts, Found { message, repair, .. }: &Found, own: &Membe
         Repair::Other(other) => (other, other.to_string()),
     };
     if facts.paused.contains(object) {
-        return format!("{message}; to restore it, remove annotation {} from {name}", names::PAUSED);
+        return format!(
+            "{message}; that stays while {name} has annotation {}; {BEFORE_RESUMING}",
+            names::PAUSED
+        );
+    }
+    if facts.surroundings.has_frozen_account {
+        return format!("{message}; kflare restores it unless its account is frozen");
     }
     format!(
         "{message}; to restore it, set annotation {} on {name} to a new value, or to keep the change, set {}",

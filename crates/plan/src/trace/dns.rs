@@ -12,7 +12,7 @@ use super::result::{Health, Link, State};
 use super::way::{Instead, Reported, Through, Way};
 use super::{balancer, site_addresses, zone};
 use crate::model::MemberId;
-use crate::model::finding::{Impact, Step};
+use crate::model::finding::{Impact, Step, is_unwritten};
 use crate::routing::index::TunnelSource;
 
 /// Returns the links from the zone to the tunnel or the origin.
@@ -159,8 +159,7 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
         way.is_proxied = facts.held(&route.id).is_none().then_some(true);
         // A route with a Warning about one host never gets in sync, but its other hosts have been judged, unless a call failed.
         let reports = facts.routes.get(&route.id).map_or(&[][..], |route| route.reports.all());
-        let is_judged =
-            !reports.is_empty() && reports.iter().all(|report| report.reason != Reason::CloudflareSyncFailed);
+        let is_judged = !reports.is_empty() && reports.iter().all(|report| !is_unwritten(report.reason));
         way.is_unconfirmed = !reported.is_synced && !is_judged && facts.held(&route.id).is_none();
         way.tunnels.push(Through::only(route.tunnel.clone()));
         way.asked_by = Some(route.id.clone());

@@ -57,6 +57,8 @@ pub struct Surroundings {
     pub is_sandbox: bool,
     /// Whether the operator runs with `--observe-only`.
     pub observes_only: bool,
+    /// Whether any account is frozen.
+    pub has_frozen_account: bool,
     /// Whether the operator has no available Pod.
     pub is_operator_stopped: bool,
     /// The kinds that could not be listed, and so are unknown rather than empty.

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::result::{Health, State};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
-use crate::model::policy::is_paused;
+use crate::model::policy::{BEFORE_RESUMING, is_paused};
 
 pub(super) const NOT_RECONCILED: &str = "not reconciled yet; if that lasts, run `kflare check`";
 
@@ -168,8 +168,10 @@ pub fn awaited(kind: &Kind, resource: &Resource) -> Vec<MemberId> {
 pub fn own_health(resource: &Resource) -> Health {
     let remark = finding::of_resource(resource);
     match resource.ready() {
-        _ if is_paused(resource) => State::Warning
-            .because(format!("paused, so changes are not applied; remove annotation {}", names::PAUSED)),
+        _ if is_paused(resource) => {
+            State::Warning.because(format!("paused by annotation {}; {BEFORE_RESUMING}", names::PAUSED))
+        }
+        Some("True") if let Some((Remark::Frozen, why)) = remark => State::Warning.because(why),
         Some("True") if resource.is_deleting() => State::Warning.because("being deleted"),
         Some("True") if let Some((Remark::RateLimited, why)) = remark => State::Warning.because(why),
         _ if is_in_sync(resource) => {

@@ -6,7 +6,7 @@ use super::facts::{Facts, HostFacts};
 use super::result::{Health, Link, State};
 use super::warnings::Warning;
 use crate::model::MemberId;
-use crate::model::finding::Step;
+use crate::model::finding::{Step, is_unwritten};
 use crate::routing::index::TunnelSource;
 
 /// Where the requests for a host go.
@@ -128,8 +128,6 @@ impl<'f> Reported<'f> {
 
     /// Judges the failure to read or write the records of the host's zone.
     pub(super) fn failed_records(&self) -> Option<Health> {
-        self.worst(|warning| {
-            warning.finding.step == Step::DNS && warning.reason == Reason::CloudflareSyncFailed
-        })
+        self.worst(|warning| warning.finding.step == Step::DNS && is_unwritten(warning.reason))
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
 use plan::model::finding::{self, Impact, Remark};
-use plan::model::policy::is_paused;
+use plan::model::policy::{BEFORE_RESUMING, is_paused};
 use plan::routing::model::events::is_about_standby;
 use plan::routing::model::watched::Watched;
 use plan::trace::{Host, State};
@@ -17,7 +17,8 @@ use crate::cluster::legacy::missing_permission;
 use crate::cluster::{Events, Snapshot, is_in_sync};
 
 /// The Warnings that delay a change without failing the check. It fails anyway if they leave a host down.
-const TOLERATED: [Reason; 3] = [Reason::LookupFailed, Reason::NotAccepted, Reason::OwnerConflict];
+const TOLERATED: [Reason; 4] =
+    [Reason::LookupFailed, Reason::NotAccepted, Reason::OwnerConflict, Reason::Paused];
 
 /// The Warnings about what this command reads itself, and so knows better.
 const CHECKED: [Reason; 6] = [
@@ -28,6 +29,15 @@ const CHECKED: [Reason; 6] = [
     Reason::ConfigurationNotApplied,
     Reason::ZoneNotActive,
 ];
+
+/// Reports each freeze ahead of all other lines, because it changes what they mean.
+pub(super) fn of_frozen_accounts(report: &mut Report, snapshot: &Snapshot) {
+    let others = std::mem::take(&mut report.lines);
+    for (name, meaning) in snapshot.frozen_accounts() {
+        report.add(Verdict::Warning, &format!("CloudflareAccount {name}"), meaning);
+    }
+    report.lines.extend(others);
+}
 
 /// Reports each cause once, with its resources and the number of others that only wait for those.
 pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: &Resources) {
@@ -45,8 +55,10 @@ pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: 
     for ((kind, key), blocks) in roots {
         let entry @ (_, resource) = &resources[&(kind, key.clone())];
         if is_paused(resource) {
-            let problem = format!("paused; remove the annotation {} to resume", names::PAUSED);
+            let problem = format!("paused by annotation {}; {BEFORE_RESUMING}", names::PAUSED);
             if blocks > 0 { &mut failing } else { &mut doubtful }.add(kind, key, problem, blocks);
+        } else if let Some((Remark::Frozen, why)) = finding::of_resource(resource) {
+            doubtful.add(kind, key, why.to_owned(), blocks);
         } else if let Some(problem) = problem(resource) {
             failing.add(kind, key, lacked_permission(resources, entry, &problem).unwrap_or(problem), blocks);
         } else if let Some(warning) = plan::report::warning(resource) {

@@ -80,7 +80,10 @@ pub(crate) fn execute(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow:
     let colour = terminal::wants_colour(&io::stdout());
     let (text, json, failures) = if arguments.permissions {
         let manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
-        let needs = permissions::Needs::of(&manifests, &arguments.operator)?;
+        let needs = match arguments.read_only {
+            true => permissions::Needs::for_plans(&manifests, &arguments.operator)?,
+            false => permissions::Needs::of(&manifests, &arguments.operator)?,
+        };
         (needs.render(colour), needs.json(), 0)
     } else {
         let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
@@ -119,7 +122,10 @@ async fn checked(
         Some(connected) => {
             let (client, server) = connected?;
             let operator = Installation::find(&client, &server, &arguments.operator, Secrets::Read).await?;
+            let caller_token = operator.config.caller_token.clone();
             let is_used = given.cloudflare_tunnel_name.is_some()
+                || operator.deployment.is_none()
+                    && arguments.overrides.of_run.contains_key("cloudflare_tunnel_name")
                 || operator.deployment.is_some()
                     && arguments.operator.overrides.command_line.contains_key("cloudflare_api_token");
             let has_url = arguments.overrides.has("cloudflare_api_url");
@@ -130,7 +136,8 @@ async fn checked(
                 None
             };
             report = Check::run(client, server, (cloudflare, has_url), operator, visits).await?;
-            if given.cloudflare_api_token.is_some() && !is_used {
+            let has_replaced = caller_token.is_some_and(|token| token.note().is_some());
+            if given.cloudflare_api_token.is_some() && !is_used && !has_replaced {
                 report.add(
                     Verdict::Skipped,
                     "CLOUDFLARE_API_TOKEN",
@@ -171,6 +178,7 @@ impl Check {
         setup::version(&mut report, &client, &server).await?;
         let snapshot =
             Snapshot::read(&client, &server, operator).await?.with_health(&client, &server).await?;
+        causes::of_frozen_accounts(&mut report, &snapshot);
         Self { client, server, cloudflare, has_url, snapshot, visits }.all(&mut report).await;
         Ok(report)
     }
@@ -227,6 +235,11 @@ impl Check {
         gateways::report_dropping(report, served.dropping, &hosts.all);
         hosts.report(report, snapshot);
         self.visit(report, &hosts).await;
+        // Without a Deployment, the line about the operator has named the variables.
+        let is_named = self.operator().deployment.is_none() && self.operator().variables_note.is_some();
+        for note in self.operator().notes().skip(usize::from(is_named)) {
+            report.add(Verdict::Skipped, "Environment", note);
+        }
     }
 
     async fn visit(&self, report: &mut Report, hosts: &Hosts) {

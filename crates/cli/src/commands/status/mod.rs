@@ -75,7 +75,7 @@ async fn show(arguments: &StatusArguments, request: Option<&Request>) -> anyhow:
     };
     print(&text)?;
     if report.lacks_kflare && arguments.output != Format::Text {
-        eprintln!("{}", report.verdict());
+        crate::output::tell(&format!("{}\n", report.verdict()));
     }
     Ok(report.exit_code())
 }
@@ -128,6 +128,7 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
         version: 1,
         time,
         cluster,
+        frozen_accounts: snapshot.frozen_accounts(),
         operator,
         host_check,
         unread,

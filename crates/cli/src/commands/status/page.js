@@ -99,6 +99,9 @@ function drawFailure({ kind, names, state, message }) {
 function drawSummary() {
   byId("summary").className = worst;
   byId("verdict").append(icon(worst), element("span", "", ...prose(verdict)));
+  for (const [name, message] of Object.entries(report.frozenAccounts ?? {})) {
+    byId("causes").append(drawFailure({ state: "warning", kind: "CloudflareAccount", names: [name], message }));
+  }
   const own = [["Operator", report.operator], ["Last host check", report.hostCheck]].filter(([, health]) => health.state === "warning");
   const failures = [...failing(report.tree), ...own.map(([kind, health]) => ({ ...health, kind, names: [] }))];
   const all = [...causes, ...failures].sort((a, b) => severity(a) - severity(b));

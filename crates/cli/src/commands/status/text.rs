@@ -29,6 +29,7 @@ enum Detail {
 pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
     if is_trace {
         let mut out = Text(page);
+        out.frozen_accounts(report);
         out.cluster(report);
         report.hosts.iter().for_each(|host| out.host(host));
         out.other_tunnels(report);
@@ -53,6 +54,7 @@ fn overview(report: &Report, causes: &[Cause<'_>], detail: Detail, page: Page) -
         report.hosts.iter().map(|host| host.name.len()).max().unwrap_or_default().min(NAME_COLUMNS_MAX);
     let (broken, others): (Vec<_>, Vec<_>) =
         causes.iter().rev().partition(|cause| cause.state == State::Broken);
+    out.frozen_accounts(report);
     out.healthy_hosts(&report.hosts, detail, width);
     out.other_tunnels(report);
     out.causes("Hosts with a warning", &others, detail, width);
@@ -86,6 +88,12 @@ impl Text {
         };
         let colon = if message.is_empty() { "" } else { ": " };
         self.0.line((tone, word), branch, &format!("{subject}{colon}{message}"));
+    }
+
+    fn frozen_accounts(&mut self, report: &Report) {
+        for (name, meaning) in &report.frozen_accounts {
+            self.line("", &format!("CloudflareAccount {name}"), &State::Warning.because(meaning));
+        }
     }
 
     fn cluster(&mut self, report: &Report) {

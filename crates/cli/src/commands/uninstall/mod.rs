@@ -28,6 +28,8 @@ use operator::registry::Opened;
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
 use plan::RouteKey;
+use plan::model::policy::is_frozen_account;
+use plan::model::resources::account_kind;
 use plan::routing::index::TunnelSource;
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::config::DefaultTunnelAccess;
@@ -37,6 +39,7 @@ use self::finalizers::Finalizers;
 use self::removals::Removals;
 use crate::cloudflare::calls::Calls;
 use crate::cluster::installation::{OperatorSettings, Search, Secrets};
+use crate::cluster::{ClusterError, list};
 use crate::flags::{Controller, cloudflare_url};
 use crate::output::{Progress, ProgressHandle, confirmed, print, terminal};
 use crate::preview::leftovers::{Cluster, Coverage, has_finalizers, leaving};
@@ -70,15 +73,19 @@ async fn settings(
     arguments: &UninstallArguments,
 ) -> anyhow::Result<(OperatorSettings, Coverage)> {
     let secrets = if arguments.keep_cloudflare { Secrets::SkipTunnel } else { Secrets::Read };
-    let found =
-        OperatorSettings::find(cluster, Search::Exactly(&arguments.namespace), &arguments.overrides, secrets)
-            .await?;
-    print(&format!("Note: {}.\n", terminal::harmless(&found.summary)))?;
+    let overrides = &arguments.overrides;
+    let search = Search::Exactly(overrides.has("namespace").then_some(arguments.namespace.as_str()));
+    let mut found = OperatorSettings::find(cluster, search, overrides, secrets).await?;
+    // This command writes, so the caller's token stands in for no account.
+    let of_token = found.caller_token.take().and_then(|token| token.note());
+    for note in [&found.summary].into_iter().chain(&of_token) {
+        print(&format!("Note: {}.\n", terminal::harmless(note)))?;
+    }
     if let Some(problem) = found.problems.first().filter(|_| !arguments.keep_cloudflare) {
         bail!("nothing was removed, because the operator's default tunnel is unknown: {problem}");
     }
     // Without the operator's scope or one from the flags, the command would also cover the other installations.
-    if !SCOPE_FLAGS.iter().any(|id| arguments.overrides.has(id)) {
+    if !SCOPE_FLAGS.iter().any(|id| overrides.has(id) || found.as_in_variables.contains(*id)) {
         let mut init_containers = found
             .deployment
             .iter()
@@ -151,7 +158,7 @@ async fn uninstall(arguments: &UninstallArguments, calls: &Arc<Calls>) -> anyhow
         server,
         cloudflare,
         config,
-        namespace: arguments.namespace.clone(),
+        namespace: found.namespace.clone(),
         keeps_records: arguments.keep_records,
         coverage,
         now: operator::clock::now,
@@ -301,6 +308,7 @@ impl Uninstall {
     /// Finds what to remove, and checks the tunnel name while the Ingresses still show which tunnel they used.
     async fn look(&self) -> anyhow::Result<Removals> {
         let (found, addressed) = self.scan().await?;
+        self.ensure_not_frozen().await?;
         match tunnel_name_mismatch(&found.routes, &addressed) {
             Some(why) => bail!("{why}"),
             None => Ok(found),
@@ -330,6 +338,27 @@ impl Uninstall {
             );
         }
         Ok((Removals::of(found, connectors, spared), addressed))
+    }
+
+    /// Fails if a CloudflareAccount of this installation asks for a freeze.
+    async fn ensure_not_frozen(&self) -> anyhow::Result<()> {
+        let (kind, scope) = (kinds::kind(account_kind()).context("unknown kind")?, &self.config.scope);
+        let accounts = match list::resources(&self.client, &self.server, kind, &scope.namespaces).await {
+            // The role of an operator that serves only routes may lack the right to list them.
+            Err(ClusterError::ReadOnlyForbidden { .. }) if self.coverage == Coverage::DefaultTunnel => None,
+            listed => listed?,
+        };
+        for account in accounts.into_iter().flatten().map(kinds::Resource::from) {
+            if scope.includes(kind, &account) && is_frozen_account(&account) {
+                bail!(
+                    "nothing was removed, because CloudflareAccount {} is frozen; remove its annotation {} first. To remove \
+                     only kflare's finalizers, pass --keep-cloudflare",
+                    account.key(),
+                    kinds::names::MANAGEMENT_POLICY
+                );
+            }
+        }
+        Ok(())
     }
 
     /// The reason why it is unsafe to remove anything, if there is one.

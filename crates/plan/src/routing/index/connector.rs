@@ -84,6 +84,7 @@ impl Index {
                     exists
                         || served.rules.routed.as_ref().is_some_and(|routed| !routed.is_empty())
                         || served.rules.at.is_some()
+                        || served.rules.version > 0
                 });
                 let is_owned = served.is_some_and(|served| served.ours().is_some());
                 return if is_owned { ConnectorNeed::Run(source.clone()) } else { ConnectorNeed::Untaken };

@@ -18,6 +18,16 @@ impl Index {
         }
     }
 
+    /// Queues everything that writes to the account with this ID.
+    pub fn wake_account(&self, account: &str, wakes: &mut Wakes) {
+        for (source, _) in self.within(account) {
+            self.wake_tunnel(source, wakes);
+            self.wake_rules_of(source, wakes);
+        }
+        self.wake_records(account, wakes);
+        self.wake_logins(wakes);
+    }
+
     /// Queues the rules of all tunnels.
     pub fn wake_rules(&self, wakes: &mut Wakes) {
         self.memory.served.keys().for_each(|source| self.wake_rules_of(source, wakes));

@@ -77,8 +77,12 @@ impl Notice {
                     None => Finding { impact, ..usual(Scope::All) },
                 }
             }
+            Self::AccountFrozen { zone: Some(zone) } => {
+                Finding { step: Step::DNS, ..usual(Scope::Zone(zone.clone())) }
+            }
             Self::TunnelDeleted(_) => Finding { impact: Impact::Error, ..usual(Scope::All) },
-            Self::Misplaced(_)
+            Self::AccountFrozen { zone: None }
+            | Self::Misplaced(_)
             | Self::Invalid(_)
             | Self::LookupFailed(_)
             | Self::DefaultConflict { .. }

@@ -292,6 +292,12 @@ pub enum Notice {
         /// Whether Cloudflare's rate limit blocks the token until a known time.
         is_rate_limited: bool,
     },
+    /// A write to the route's tunnel or zone waits for the end of a freeze.
+    #[error("changes to {} wait while the account is frozen", if .zone.is_some() { "DNS records" } else { "the tunnel" })]
+    AccountFrozen {
+        /// The name of the zone, if the write is one of its records.
+        zone: Option<String>,
+    },
     /// Cloudflare rejected the deletion of records that kflare manages.
     #[error(
         "Cloudflare rejected the deletion of the DNS records for host {host:?}; kflare will retry, or you can delete them manually: {why}"
@@ -409,6 +415,7 @@ impl Notice {
             }
             Self::TunnelOfOwner { .. } => Reason::OwnerConflict,
             Self::Kept(_) => Reason::ObjectKept,
+            Self::AccountFrozen { .. } => Reason::Paused,
             Self::AddressContested { .. } => Reason::FieldConflict,
             Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
             Self::HostFiltered { .. } => Reason::HostFiltered,

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use cf_api::error::{ApiError, Class as ErrorClass};
+use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::request::PathError;
 use kinds::retry::Retry;
 
@@ -26,6 +26,8 @@ pub struct ReconcileError {
     zone: Option<String>,
     /// Whether Cloudflare's rate limit blocks the token until a known time.
     is_rate_limited: bool,
+    /// Whether the write waits because its account is frozen.
+    is_frozen: bool,
 }
 
 impl ReconcileError {
@@ -37,6 +39,7 @@ impl ReconcileError {
             class: None,
             zone: None,
             is_rate_limited: false,
+            is_frozen: false,
         }
     }
 
@@ -73,6 +76,12 @@ impl ReconcileError {
     pub(super) fn failed(outcome: &Outcome, doing: &str, whose: &str) -> Self {
         match outcome {
             Outcome::Refused(error) => Self::refused(error, doing, whose),
+            // The end of the freeze queues the unit.
+            Outcome::NotSent(cause @ TransportFailure::Frozen) => Self {
+                again: NextCheck::Drift,
+                is_frozen: true,
+                ..Self::fault(format!("cannot {doing}: {cause}"))
+            },
             Outcome::NotSent(cause) | Outcome::Unknown(cause) => {
                 Self::fault(format!("cannot {doing}: {cause}"))
             }
@@ -99,6 +108,9 @@ impl ReconcileError {
 
     /// The warning to publish on affected routes.
     pub(super) fn notice(&self) -> Notice {
+        if self.is_frozen {
+            return Notice::AccountFrozen { zone: self.zone.clone() };
+        }
         Notice::SyncFailed {
             message: self.message.clone(),
             zone: self.zone.clone(),

@@ -146,7 +146,10 @@ impl Index {
         // A route that is being deleted gets only the sync errors that block its deletion.
         seen.retain(|notice| {
             one.standing != RouteState::Going
-                || matches!(notice, Notice::NotWritten(_) | Notice::SyncFailed { .. })
+                || matches!(
+                    notice,
+                    Notice::NotWritten(_) | Notice::SyncFailed { .. } | Notice::AccountFrozen { .. }
+                )
         });
         one.notices.iter().chain(self.login_notices(&one.route.key)).cloned().chain(seen).collect()
     }

@@ -5,12 +5,11 @@
 use std::collections::BTreeSet;
 
 use cf_api::sanitize::one_line;
-use kinds::Reason;
 use kinds::names::routing::GATEWAY_KIND;
 
 use crate::dns::zone::zone_of;
 use crate::limits::{NAMES_SHOWN, NOTE_BYTES_MAX};
-use crate::model::finding::{Impact, Step};
+use crate::model::finding::{Impact, Step, is_unwritten};
 use crate::model::{Event, RouteKey};
 use crate::routing::index::Index;
 use crate::routing::index::view::{Routed, RoutingView};
@@ -33,7 +32,7 @@ impl Index {
         }
         for Event { note, finding, .. } in events {
             let Some(finding) = finding else { continue };
-            if finding.reason != Reason::CloudflareSyncFailed || finding.impact != Impact::Unapplied {
+            if !is_unwritten(finding.reason) || finding.impact != Impact::Unapplied {
                 continue;
             }
             let hosts = match finding.step {

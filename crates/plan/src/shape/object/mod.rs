@@ -58,7 +58,7 @@ pub(super) const DRIVER: Driver = Driver {
     is_readable: read::is_readable,
     fold: fold::fold,
     apply: apply::step,
-    despite_hold: |_, _, _, _| None,
+    despite_hold: renewal::despite_freeze,
     delete: delete::step,
     arrange: address_move::arrange,
     concurrent: sub_resource::one_operation,

@@ -10,10 +10,10 @@ use crate::model::act::Part;
 use crate::model::difference::ensure_update_applied;
 use crate::model::request::{request, unusable_id};
 use crate::model::step::{ApplyTask, Step};
-use crate::model::{hold_from_fault, policy};
+use crate::model::{context, hold_from_fault, policy};
 use crate::ownership::claim::{self, proof_of};
-use crate::ownership::{ensure_no_conflict, registration};
-use crate::{FieldDiff, Hold, Member, Observed, Write, limits};
+use crate::ownership::{ensure_no_conflict, freeze, registration};
+use crate::{FieldDiff, Hold, Member, Observed, Snapshot, Write, limits};
 
 /// The field under which plans and logs show a renewal.
 const FIELD: &str = "expiresAt";
@@ -59,6 +59,22 @@ pub(crate) fn only(task: &ApplyTask<'_>, external: &str) -> Result<Step, Hold> {
             Ok(step(task, external)?.unwrap_or(Step::Done))
         }
     }
+}
+
+/// Returns the renewal that is due while the member's other writes wait for a freeze.
+pub(super) fn despite_freeze(
+    snapshot: &Snapshot,
+    member: &Member,
+    hold: &Hold,
+    now: Timestamp,
+) -> Option<Step> {
+    if !freeze::is_cause_of(member, hold) || member.progress.hold.is_some() || !is_renewed(member) {
+        return None;
+    }
+    let context = &context::for_apply(member).ok()?;
+    let desired = context::desired(member, context).ok()?;
+    let task = ApplyTask { snapshot, id: &member.id(), member, context, desired, now };
+    only(&task, member.recorded_id()?).ok().filter(|step| matches!(step, Step::Cloudflare(..)))
 }
 
 /// Plans the renewal if it is due. That is left to the writer, if another cluster is.

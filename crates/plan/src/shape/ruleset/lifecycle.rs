@@ -22,6 +22,7 @@ use crate::ownership::{
     await_create, clear_create_intent, prepare, proof_of, read_only, release, take_back_create_intent,
     was_in_sync,
 };
+use crate::shape::under_attack;
 
 /// Returns the step that gives the member's rule the content of its spec.
 pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
@@ -46,6 +47,7 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         ensure_exclusive(task)?;
         return create(task, target);
     };
+    let desired = &*under_attack::desired(member.kind, &member.object, desired, live);
     let canonical = (member.kind.hooks.conversion.canonical)(live, &context.parents);
     let mut why = differences(member.kind, &canonical, &desired.canonical);
     crate::ownership::stored_form::tolerate(member, &mut why);
@@ -75,6 +77,7 @@ pub(super) fn delete(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) 
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
     match &member.live {
         Observed::Seen(live, _) => {
+            under_attack::ensure_may_delete(member)?;
             ensure_due(member)?;
             let call = target.rule(Method::Delete, member, live)?;
             let write = Write::Delete(text(live, "id").to_owned());

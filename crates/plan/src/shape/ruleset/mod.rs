@@ -45,7 +45,8 @@ pub(super) const DRIVER: Driver = Driver {
     next_check: |_, _| None,
     predict: predict::predict,
     created: |entry_point, rule| entry_point["rules"].as_array()?.iter().find(|it| it["ref"] == rule["ref"]),
-    differences: |kind, _, desired, live, parents| {
+    differences: |kind, resource, desired, live, parents| {
+        let desired = super::under_attack::desired(kind, resource, desired, live);
         difference::differences(kind, &(kind.hooks.conversion.canonical)(live, parents), &desired.canonical)
     },
 };

@@ -15,6 +15,7 @@ use crate::model::{
     ensure_update_applied, hold_from_setting, is_set, lag, policy,
 };
 use crate::ownership::{adopt, proof_of, stored_form};
+use crate::shape::under_attack;
 
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
@@ -84,6 +85,7 @@ pub(super) fn differences(
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
+    let desired = under_attack::desired(kind, resource, desired, live);
     let live = (kind.hooks.conversion.canonical)(live, parents);
     let difference = |field: &Field| {
         let (from, wanted) = (live.pointer(field.wire)?, desired.canonical.pointer(field.wire)?);

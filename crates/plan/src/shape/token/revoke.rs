@@ -30,10 +30,11 @@ pub(super) fn step(
     current: Option<&str>,
     now: Timestamp,
 ) -> Option<Step> {
-    // Only the Secret tells which tokens are in use, and a paused resource keeps them all.
+    // Only the Secret tells which tokens are in use, and a paused or frozen resource keeps them all.
     let may_clean_up = secret::ensure_read(member).is_ok()
         && member.forbidden_secrets.is_empty()
-        && !policy::is_paused(&member.object);
+        && !policy::is_paused(&member.object)
+        && member.frozen_by.is_none();
     let must_revoke = |token: &&Value| {
         if current != token["id"].as_str() && exceeds_grants(member, token, now) {
             return true;

@@ -10,7 +10,8 @@ use super::directory::Resources;
 use super::rules::{self, Withheld, add_notices};
 use super::{https, refusals, unserved};
 use crate::dns::tunnel_target;
-use crate::model::finding::{Impact, Scope, Step};
+use crate::model::finding::{Impact, Scope, Step, is_unwritten};
+use crate::model::policy::BEFORE_RESUMING;
 use crate::model::{Event, MemberId, RouteKey};
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
@@ -349,8 +350,7 @@ fn hold(route: &Route, exposed: &Exposed, unread: Option<Health>) -> Option<Heal
     // Of the routes that kflare gives an address, one without has never been served.
     let is_new = has_address(exposed.route.key.kind) && !route.was_served;
     let unreconciled = || {
-        let blocking =
-            |warning: &&Warning| [Reason::CloudflareSyncFailed, Reason::Standby].contains(&warning.reason);
+        let blocking = |warning: &&Warning| is_unwritten(warning.reason) || warning.reason == Reason::Standby;
         match route.reports.all().iter().find(blocking) {
             Some(failure) => failure.health("", route.was_served),
             None => Health::down(Reason::NotReconciled, NOT_RECONCILED),
@@ -361,12 +361,13 @@ fn hold(route: &Route, exposed: &Exposed, unread: Option<Health>) -> Option<Heal
         RouteState::Served | RouteState::Held(HoldReason::MissingFinalizer) => unreconciled(),
         RouteState::Going => State::Warning.because("being deleted"),
         RouteState::Held(HoldReason::Paused) => {
-            let why = format!(
-                "paused or observed, so changes are not applied; remove annotation {} or {}",
-                names::PAUSED,
-                names::MANAGEMENT_POLICY
-            );
-            if is_new { Health::down(Reason::Paused, why) } else { State::Warning.because(why) }
+            let why = "paused or observed, so changes are not applied";
+            if is_new {
+                let fix = format!("remove annotation {} or {}", names::PAUSED, names::MANAGEMENT_POLICY);
+                Health::down(Reason::Paused, format!("{why}; {fix}"))
+            } else {
+                State::Warning.because(format!("{why}; {BEFORE_RESUMING}"))
+            }
         }
         RouteState::Held(_) => unread.unwrap_or_else(|| match route.notices.all().first() {
             Some(notice) => notice.judge("", route.was_served, &notice.message),

@@ -7,6 +7,7 @@ mod dashboard;
 mod ended_warnings;
 mod expected;
 mod findings;
+mod freeze;
 mod host_check;
 mod host_up;
 mod marks;

@@ -46,3 +46,12 @@ fn a_login_stays_in_cloudflare_for_another_cluster() {
         assert_eq!(left(&runner.world), [0, 1]);
     });
 }
+
+#[test]
+fn neither_a_host_nor_its_login_is_removed_from_a_frozen_account() {
+    let freeze = "annotate cloudflareaccount/main kflare.dev/management-policy=observe";
+    with_runner(&format!("{PROTECTED}\n{freeze}\nsettle\ncrash"), async |runner| {
+        let error = uninstall(&runner.world).look().await.err().unwrap();
+        assert!(error.to_string().contains("CloudflareAccount main is frozen"), "{error}");
+    });
+}

@@ -313,6 +313,10 @@ impl<'a, 'c> Planner<'a, 'c> {
         if !routes.asking.is_empty() || !relying.is_empty() {
             return;
         }
+        // The deletion would wait anyway, but a route that asks for its login again could not take it back.
+        if application.account.as_ref().is_some_and(|account| self.cx.resources.is_frozen(account)) {
+            return;
+        }
         let until = since + index.settings.rename_grace;
         if self.cx.now < until && !is_given_up && !index.is_preview() {
             self.logins.recheck_at(until);

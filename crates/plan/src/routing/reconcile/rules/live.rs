@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use cf_api::budget::Class;
+use cf_api::error::TransportFailure;
 use serde_json::{Value, json};
 
 use super::{LoginMarks, Rules};
@@ -20,7 +21,7 @@ use crate::routing::tunnel::dot_segments::{
 };
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
-use crate::{Lookup, NextCheck};
+use crate::{Lookup, NextCheck, Outcome};
 
 impl Rules {
     /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
@@ -92,6 +93,17 @@ impl Rules {
             return end(NextCheck::After(READS_MAY_LAG, Class::Retry));
         }
         Ok(())
+    }
+
+    /// Lets cloudflared start with the live configuration, if kflare's own has to wait for a freeze.
+    pub(super) fn start_connector_despite_freeze(&self, outcome: &Outcome, cx: &mut UnitContext<'_>) {
+        if matches!(outcome, Outcome::NotSent(TransportFailure::Frozen))
+            && self.live.is_some()
+            && let Some(last) = self.last(cx.index)
+            && std::mem::replace(&mut last.version, self.version) == 0
+        {
+            cx.index.wake_connector(&self.source, cx.wakes);
+        }
     }
 
     pub(super) fn stop_if_deleted(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {

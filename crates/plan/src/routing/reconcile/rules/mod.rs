@@ -159,6 +159,7 @@ impl Unit for Rules {
             self.after_write(cx);
             return self.in_sync(assembled, seen, cx);
         }
+        self.start_connector_despite_freeze(&outcome, cx);
         let error = seen.failed(&outcome, "write the tunnel's rules");
         match error.class {
             _ if may_land(&outcome) => {
