@@ -1,21 +1,28 @@
 //! Gives every command the operator's settings: those of its Deployment, unless the user's flags override them.
 //!
+//! The caller's variables of `kflare run`, such as `CLUSTER_DOMAIN`, override nothing. They only select an operator, describe one
+//! that has no Deployment, or replace a value in a forbidden Secret, and the summary then names them.
+//!
 //! The URL of the Cloudflare API is never taken from there: any user who can create a Deployment could collect tokens with it.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use anyhow::bail;
+use anyhow::{Context, bail};
 use clap::Args;
 use k8s_openapi::api::apps::v1::Deployment;
 use kinds::{Key, names};
 use kube::Client;
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
+use operator::credentials::caller::CallerToken;
 use plan::model::message::listed;
 use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
+use super::ClusterError;
 pub(crate) use super::deployment::Secrets;
 use super::deployment::{self, Environment, key};
+use crate::flags::operator_flags::variable;
 use crate::flags::scope::namespace;
 use crate::flags::{Controller, IngressArguments, Overrides, RunArguments, ScopeArguments, Values};
 
@@ -25,7 +32,9 @@ const DEFAULT_NAMESPACE: &str = "kflare-system";
 const LEASE: &str = "leader_election_id";
 const TUNNEL_NAME: &str = "cloudflare_tunnel_name";
 const ACCOUNT: &str = "cloudflare_account";
-const CREDENTIALS: [&str; 2] = ["cloudflare_api_token", "cloudflare_account_id"];
+const NAMESPACE: &str = "namespace";
+const TOKEN: &str = "cloudflare_api_token";
+const CREDENTIALS: [&str; 2] = [TOKEN, "cloudflare_account_id"];
 
 /// The flags that select an operator, or describe one that has no Deployment.
 #[derive(Args, Debug)]
@@ -37,7 +46,7 @@ pub struct OperatorArguments {
     /// Namespace of the operator
     ///
     /// Defaults to kflare-system, or to that of the cluster's only kflare Deployment. It does not filter the output.
-    #[arg(long, short, env = "NAMESPACE", value_name = "NAME", value_parser = namespace)]
+    #[arg(long, short, value_name = "NAME", value_parser = namespace)]
     pub namespace: Option<String>,
 
     /// Accepted as in kubectl; every namespace that the operator watches is always read
@@ -59,7 +68,7 @@ pub(crate) enum Search<'n> {
     /// In this namespace. Without one, in the default namespace and then in all.
     Nearest(Option<&'n str>),
     /// Only in this namespace and with the Lease of the flags, so that another installation is never taken for a removed one.
-    Exactly(&'n str),
+    Exactly(Option<&'n str>),
 }
 
 /// The flags that the operator runs with.
@@ -78,59 +87,147 @@ pub(crate) struct OperatorSettings {
     pub(crate) summary: String,
     /// Whether none was found, although the cluster has one.
     pub(crate) is_elsewhere: bool,
+    /// The end of the summary, if the caller's variables had an effect.
+    pub(crate) variables_note: Option<String>,
+    /// The IDs of the flags for which the caller's variable has the value that is in effect.
+    pub(crate) as_in_variables: BTreeSet<String>,
+    /// It replaces the tokens of accounts whose Secrets are forbidden.
+    pub(crate) caller_token: Option<CallerToken>,
 }
 
-fn given(overrides: &Overrides) -> Values {
-    let mut all = overrides.environment.clone();
+/// Returns the flags on the command line, together with these values of variables.
+fn given(overrides: &Overrides, variables: &Values) -> Values {
+    let mut all = variables.clone();
     all.extend(overrides.command_line.clone());
     // Each command has its own meaning for this flag.
-    all.remove("namespace");
+    all.remove(NAMESPACE);
     all
 }
 
+/// Returns the caller's variables for the flags that `is_wanted` accepts and that the command line lacks.
+fn variables(overrides: &Overrides, is_wanted: impl Fn(&str) -> bool) -> Values {
+    let mut all = overrides.of_run.clone();
+    // `kflare plan` has a --namespace for manifests, which does not replace the operator's.
+    all.retain(|id, _| is_wanted(id) && (id == NAMESPACE || !overrides.command_line.contains_key(id)));
+    all
+}
+
+fn variables_note(ids: impl IntoIterator<Item = String>) -> Option<String> {
+    let names = Vec::from_iter(BTreeSet::from_iter(ids.into_iter().map(|id| variable(&id).to_owned())));
+    (!names.is_empty()).then(|| format!("taken from your environment: {}", names.join(", ")))
+}
+
+fn caller_token(overrides: &Overrides) -> CallerToken {
+    let token = overrides.command_line.get(TOKEN).or(overrides.of_run.get(TOKEN));
+    CallerToken::new(token.map(|values| values.concat()).as_deref())
+}
+
+/// The operators that a search has found.
+struct Candidates {
+    selected: Option<Deployment>,
+    /// The flags that would select each.
+    known: Vec<String>,
+    /// Whether the user may not list Deployments.
+    is_forbidden: bool,
+}
+
+impl Candidates {
+    async fn list(
+        (client, server): (&Client, &str),
+        (asked, is_exact): (Option<&str>, bool),
+        given: &Values,
+    ) -> anyhow::Result<Self> {
+        let own = deployment::list(client, server, Some(asked.unwrap_or(DEFAULT_NAMESPACE))).await?;
+        let (is_forbidden, mut own, mut others) = (own.is_none(), own.unwrap_or_default(), Vec::new());
+        if own.is_empty() {
+            others = deployment::list(client, server, None).await?.unwrap_or_default();
+            if asked.is_none() && !is_exact {
+                own.clone_from(&others);
+            }
+        }
+        let known = Vec::from_iter(if own.is_empty() { &others } else { &own }.iter().map(selecting_flags));
+        Ok(Self { selected: select(own, given, is_exact)?, known, is_forbidden })
+    }
+}
+
 impl OperatorSettings {
-    /// Takes the settings from the flags alone.
-    pub(crate) fn of_flags(namespace: &str, overrides: &Overrides, why: &str) -> anyhow::Result<Self> {
-        Ok(Self {
+    /// Takes the settings from the flags and the caller's variables alone. `namespace` is the one that a flag names.
+    pub(crate) fn of_flags(
+        namespace: Option<&str>,
+        overrides: &Overrides,
+        why: &str,
+    ) -> anyhow::Result<Self> {
+        // Without a tunnel's name, the credentials in the environment describe no operator.
+        let has_tunnel = overrides.has(TUNNEL_NAME) || overrides.of_run.contains_key(TUNNEL_NAME);
+        let mut used =
+            variables(overrides, |id| id != NAMESPACE && (has_tunnel || !CREDENTIALS.contains(&id)));
+        let of_variable = if namespace.is_some() { None } else { namespace_variable(overrides) };
+        used.extend(of_variable.iter().map(|name| (NAMESPACE.to_owned(), vec![name.clone()])));
+        let note = variables_note(used.keys().cloned());
+        let flags = deployment::parse(&given(overrides, &used));
+        let settings = Self {
             deployment: None,
-            namespace: namespace.to_owned(),
-            flags: deployment::parse(&given(overrides))?,
+            namespace: namespace.or(of_variable.as_deref()).unwrap_or(DEFAULT_NAMESPACE).to_owned(),
+            flags: flags.with_context(|| note.clone().unwrap_or_else(|| "invalid flags".to_owned()))?,
             unread_tunnel: None,
             problems: Vec::new(),
             unread: Vec::new(),
             summary: format!("{why}, so the operator's settings come from this command's flags"),
             is_elsewhere: false,
-        })
+            variables_note: None,
+            as_in_variables: used.into_keys().collect(),
+            caller_token: Some(caller_token(overrides)),
+        };
+        Ok(settings.with_note(note))
+    }
+
+    fn with_note(mut self, note: Option<String>) -> Self {
+        self.summary.extend(note.iter().map(|note| format!("; {note}")));
+        Self { variables_note: note, ..self }
     }
 
     /// Fails if the cluster cannot be read, or if the flags do not say which of several operators is meant.
     pub(crate) async fn find(
-        (client, server): (&Client, &str),
+        cluster: (&Client, &str),
         search: Search<'_>,
         overrides: &Overrides,
         secrets: Secrets,
     ) -> anyhow::Result<Self> {
-        let (asked, is_exact) = match search {
+        let (flag, is_exact) = match search {
             Search::Nearest(namespace) => (namespace, false),
-            Search::Exactly(namespace) => (Some(namespace), true),
+            Search::Exactly(namespace) => (namespace, true),
         };
-        let namespace = asked.unwrap_or(DEFAULT_NAMESPACE);
-        let own = deployment::list(client, server, Some(namespace)).await?;
-        let (is_forbidden, mut own, mut others) = (own.is_none(), own.unwrap_or_default(), Vec::new());
-        if own.is_empty() {
-            others = deployment::list(client, server, None).await?.unwrap_or_default();
-            own.extend(others.iter().filter(|_| asked.is_none()).cloned());
+        let mut selecting = variables(overrides, |id| id == LEASE);
+        let of_variable = if flag.is_some() { None } else { namespace_variable(overrides) };
+        selecting.extend(of_variable.iter().map(|name| (NAMESPACE.to_owned(), vec![name.clone()])));
+        let asked = flag.or(of_variable.as_deref());
+        let mut found = Candidates::list(cluster, (asked, is_exact), &given(overrides, &selecting)).await?;
+        // A variable that selects no operator is meant for another program.
+        if found.selected.is_none() && !selecting.is_empty() && !is_exact {
+            found.selected =
+                Candidates::list(cluster, (flag, false), &overrides.command_line).await?.selected;
+            selecting.clear();
         }
-        let known = Vec::from_iter(if own.is_empty() { &others } else { &own }.iter().map(selecting_flags));
-        if let Some(deployment) = select(own, &given(overrides), is_exact)? {
+        let Candidates { selected, known, is_forbidden } = found;
+        if let Some(deployment) = selected {
             // Without a tunnel's name, the credentials in the environment may be meant for another tool.
-            let overridden = if overrides.has(TUNNEL_NAME) { given(overrides) } else { Values::new() };
-            let environment = Environment::read(client, server, &deployment, secrets, &overridden).await;
-            return Self::of_deployment(deployment, environment, overrides, secrets);
+            let credentials =
+                variables(overrides, |id| overrides.has(TUNNEL_NAME) && CREDENTIALS.contains(&id));
+            let flags = given(overrides, &credentials);
+            let overridden = if overrides.has(TUNNEL_NAME) { flags.clone() } else { Values::new() };
+            let caller = (&overridden, &given(overrides, &overrides.of_run));
+            let environment = Environment::read(cluster.0, cluster.1, &deployment, secrets, caller).await;
+            // The caller's token has a note of its own.
+            let replaced = environment.replaced.keys().filter(|id| *id != TOKEN).cloned();
+            let note = variables_note(selecting.into_keys().chain(credentials.into_keys()).chain(replaced));
+            return Ok(
+                Self::of_deployment(deployment, environment, (overrides, flags), secrets)?.with_note(note)
+            );
         }
+        let namespace = asked.unwrap_or(DEFAULT_NAMESPACE);
         let why = match known.is_empty() {
             true if is_forbidden => "you may not list Deployments".to_owned(),
-            true if asked.is_some() => {
+            true if asked.is_some() || is_exact => {
                 format!("found no Deployment of kflare in namespace {namespace} or elsewhere")
             }
             true => "found no Deployment of kflare".to_owned(),
@@ -139,22 +236,21 @@ impl OperatorSettings {
                 known.join(", or ")
             ),
         };
-        Ok(Self { is_elsewhere: !known.is_empty(), ..Self::of_flags(namespace, overrides, &why)? })
+        Ok(Self { is_elsewhere: !known.is_empty(), ..Self::of_flags(flag, overrides, &why)? })
     }
 
+    /// `given` are the flags that replace the Deployment's.
     fn of_deployment(
         deployment: Deployment,
         environment: Environment,
-        overrides: &Overrides,
+        (overrides, given): (&Overrides, Values),
         secrets: Secrets,
     ) -> anyhow::Result<Self> {
-        let (mut values, mut given, key) =
-            (environment.flags(&deployment)?, given(overrides), key(&deployment));
-        if !overrides.has(TUNNEL_NAME) {
-            // Other tools use the same variables, possibly for another account.
-            given.retain(|id, _| {
-                !CREDENTIALS.contains(&id.as_str()) || overrides.command_line.contains_key(id)
-            });
+        let (mut values, key, mut caller_token) =
+            (environment.flags(&deployment)?, key(&deployment), caller_token(overrides));
+        if let Some(secret) = environment.replaced.get(TOKEN) {
+            caller_token.replace(secret);
+            caller_token.has_default_tunnel = true;
         }
         let (has_account, has_credentials) =
             (given.contains_key(ACCOUNT), CREDENTIALS.iter().any(|id| given.contains_key(*id)));
@@ -162,6 +258,8 @@ impl OperatorSettings {
             !(has_account && CREDENTIALS.contains(&id.as_str()) || has_credentials && id == ACCOUNT)
         });
         values.extend(given);
+        let same = overrides.of_run.iter().filter(|(id, value)| values.get(*id) == Some(value));
+        let as_in_variables = same.map(|(id, _)| id.clone()).collect();
         let (mut flags, Environment { is_partial, mut problems, unread, .. }) =
             (deployment::parse(&values)?, environment);
         let is_unread = match flags.ingress.config("", None).map(|it| it.flags) {
@@ -200,6 +298,9 @@ impl OperatorSettings {
             namespace: key.namespace.to_string(),
             deployment: Some(Box::new(deployment)),
             is_elsewhere: false,
+            variables_note: None,
+            as_in_variables,
+            caller_token: Some(caller_token),
             flags,
             problems,
         })
@@ -221,9 +322,35 @@ impl OperatorSettings {
         config.lease = Key::new(&self.namespace, self.flags.scope.leader_election_id);
         config.budgets = Arc::new(Budgets::new(self.flags.cloudflare_rate_limit));
         config.token_reload_file.clone_from(&self.flags.token_reload_file);
+        config.caller_token.clone_from(&self.caller_token);
         self.flags.scope.apply(&mut config, &self.namespace);
         config
     }
+}
+
+/// Returns the controller names under which the cluster's operators serve classes.
+pub(crate) async fn controller_names(
+    client: &Client,
+    server: &str,
+) -> Result<BTreeSet<String>, ClusterError> {
+    let mut names = BTreeSet::new();
+    for operator in deployment::list(client, server, None).await?.unwrap_or_default() {
+        let flags =
+            Environment::plain(&operator).flags(&operator).and_then(|values| deployment::parse(&values));
+        // An operator of another version may have flags that this one lacks.
+        if let Ok(routing) = flags.and_then(|flags| flags.ingress.dry_run_config("", false)) {
+            names.extend(
+                routing.sources.gateway_controller.into_iter().chain([routing.sources.controller_class]),
+            );
+        }
+    }
+    Ok(names)
+}
+
+/// Returns the value of `NAMESPACE`, if it is a namespace's name and not the default anyway.
+fn namespace_variable(overrides: &Overrides) -> Option<String> {
+    let name = namespace(&overrides.of_run.get(NAMESPACE)?.concat()).ok()?;
+    (name != DEFAULT_NAMESPACE).then_some(name)
 }
 
 fn lease_in(flags: &Values) -> String {
@@ -268,9 +395,17 @@ pub(crate) struct Installation {
     pub(crate) problems: Vec<String>,
     pub(crate) summary: String,
     pub(crate) is_elsewhere: bool,
+    /// The end of the summary, if the caller's variables had an effect.
+    pub(crate) variables_note: Option<String>,
 }
 
 impl Installation {
+    /// Says what the caller's environment has contributed so far, for a command that prints no summary.
+    pub(crate) fn notes(&self) -> impl Iterator<Item = String> {
+        let of_token = self.config.caller_token.as_ref().and_then(CallerToken::note);
+        self.variables_note.clone().into_iter().chain(of_token)
+    }
+
     /// Whether the Deployment only stands for the operator that the sandbox runs itself.
     pub(crate) fn is_simulated(&self) -> bool {
         let manager = self
@@ -291,6 +426,7 @@ impl Installation {
             problems,
             summary,
             is_elsewhere: false,
+            variables_note: None,
         })
     }
 
@@ -311,12 +447,30 @@ impl Installation {
             .map(|name| DefaultTunnel { name, access: DefaultTunnelAccess::Unsaid });
         routing.flags = routing.flags.or(placeholder);
         let (config, lease) = (found.config(routing), Key::new(&found.namespace, scope.leader_election_id));
-        let OperatorSettings { deployment, flags, mut problems, unread, summary, is_elsewhere, .. } = found;
+        let OperatorSettings {
+            deployment,
+            flags,
+            mut problems,
+            unread,
+            summary,
+            is_elsewhere,
+            variables_note,
+            ..
+        } = found;
         problems.extend(unread);
         let mut controllers = if deployment.is_some() { flags.controllers } else { Vec::new() };
         if flags.connector.no_connector {
             controllers.retain(|controller| *controller != Controller::Connector);
         }
-        Ok(Box::new(Self { deployment, lease, config, controllers, problems, summary, is_elsewhere }))
+        Ok(Box::new(Self {
+            deployment,
+            lease,
+            config,
+            controllers,
+            problems,
+            summary,
+            is_elsewhere,
+            variables_note,
+        }))
     }
 }

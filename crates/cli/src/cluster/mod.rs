@@ -32,7 +32,7 @@ use self::error::DEFAULT_KUBECONFIG;
 pub(crate) use self::error::{ClusterError, UPGRADE};
 pub(crate) use self::events::{Events, JUST_STARTED};
 pub(crate) use self::gateways::{Gateways, RIGHTS};
-pub(crate) use self::installation::{Installation, OperatorSettings, Search, Secrets};
+pub(crate) use self::installation::{Installation, OperatorSettings, Search, Secrets, controller_names};
 pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
 pub(crate) use self::snapshot::{DEPLOYMENT, EVENT, Snapshot, is_in_sync};
 use crate::flags::cluster::ClusterArguments;

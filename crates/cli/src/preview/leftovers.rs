@@ -258,14 +258,6 @@ async fn resources(cluster: Cluster<'_>, config: &Config) -> Result<World, Clust
 
 /// Renders the rules and records as `kflare plan` does.
 pub(crate) fn shown(routes: Routes, columns: Option<usize>) -> String {
-    let (named, urls) = (Default::default(), Vec::new());
-    let served = RoutingPlan {
-        routes,
-        facts: operator::preview::PredictedFacts::default(),
-        named,
-        all: true,
-        urls,
-        has_cluster: true,
-    };
+    let served = RoutingPlan { routes, all: true, has_cluster: true, ..RoutingPlan::default() };
     routes::text::render(&served, Style { columns, ..Style::default() })
 }

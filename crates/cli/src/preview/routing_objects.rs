@@ -23,6 +23,10 @@ use crate::cluster::{ClusterError, Gateways, list};
 use crate::manifest::{Location, Manifest};
 use crate::output::progress::ProgressHandle;
 
+/// The prefixes of the annotations that the tools which apply manifests keep for themselves.
+const BOOKKEEPING: [&str; 4] =
+    ["kubectl.kubernetes.io/", "argocd.argoproj.io/", "config.k8s.io/", "meta.helm.sh/"];
+
 type Named<T> = BTreeMap<(&'static str, Key), T>;
 
 /// The manifest's kind, if it is watched for routing. The two versions of Gateway API have the same fields.
@@ -93,6 +97,8 @@ pub(crate) struct Overlaid {
     /// The routes that a manifest affects, directly or through their class or Service, each with the location of
     /// that manifest.
     pub(crate) named: BTreeMap<RouteKey, Location>,
+    /// Those whose manifest, or that of their class or Service, differs from the cluster.
+    pub(crate) edited: BTreeSet<RouteKey>,
     /// The routes that reference or have referenced each Service. There may be as many Services as routes.
     service_users: BTreeMap<Key, BTreeSet<(&'static str, Key)>>,
 }
@@ -121,14 +127,14 @@ impl Overlaid {
         !of.is_optional || self.live.has_gateways
     }
 
-    /// Whether an object is new or deleted, or gets another spec.
+    /// Whether a route is edited, or another object is new, is deleted or gets another spec.
     pub(crate) fn has_changes(&self) -> bool {
         let is_deleted = |(name, live): (&(&'static str, Key), &Object)| {
             self.objects
                 .get(name)
                 .is_none_or(|object| object.is_deleting() && live.metadata.deletion_timestamp.is_none())
         };
-        !self.changed.is_empty() || self.live.objects.iter().any(is_deleted)
+        !self.edited.is_empty() || !self.changed.is_empty() || self.live.objects.iter().any(is_deleted)
     }
 
     /// The ID of the tunnel that an earlier Gateway with this key has left in Cloudflare.
@@ -176,8 +182,9 @@ impl Overlaid {
         if self.objects.get(&name).is_none_or(|before| before.spec != resource.spec) {
             self.changed.insert(name.clone());
         }
+        let is_edited = self.objects.get(&name).is_none_or(|before| is_edit(before, &resource));
         self.insert(name, resource);
-        self.name(of, &key, &manifest.location);
+        self.name(of, &key, &manifest.location, is_edited);
     }
 
     /// Deletes an object, or sets its deletion timestamp if it has finalizers. Returns whether it existed.
@@ -187,12 +194,13 @@ impl Overlaid {
         let Some(resource) = self.objects.get_mut(&name) else {
             return self.live.objects.contains_key(&name);
         };
+        let is_edited = !resource.is_deleting();
         if resource.metadata.finalizers.is_empty() {
             self.objects.remove(&name);
         } else {
             resource.metadata.deletion_timestamp.get_or_insert(now);
         }
-        self.name(of, key, location);
+        self.name(of, key, location, is_edited);
         true
     }
 
@@ -227,15 +235,17 @@ impl Overlaid {
 
     /// Records the routes that a manifest affects: the object itself, those that depend on it, and the Gateways that
     /// publish it.
-    fn name(&mut self, of: Watched, key: &Key, location: &Location) {
-        if let Some(source) = RouteSource::of(of.kind) {
-            self.named.insert(source.key(key.clone()), location.clone());
-        }
+    fn name(&mut self, of: Watched, key: &Key, location: &Location, is_edited: bool) {
+        let own = RouteSource::of(of.kind).map(|source| source.key(key.clone()));
+        self.named.extend(own.clone().map(|route| (route, location.clone())));
         let mut affected =
             if of.role == Role::Route { self.publishers(of, key) } else { self.users(of, key) };
         for gateway in affected.clone().iter().filter(|it| of.role == Role::Class && it.kind == GATEWAY.kind)
         {
             affected.extend(self.users(GATEWAY, &gateway.key()));
+        }
+        if is_edited {
+            self.edited.extend(affected.iter().cloned().chain(own));
         }
         for route in affected {
             self.named.entry(route).or_insert_with(|| location.clone());
@@ -280,7 +290,7 @@ impl Overlaid {
         let routes =
             self.objects.keys().filter(|(kind, key)| *kind == HTTP_ROUTE.kind && key.namespace == namespace);
         for name in routes.cloned().collect::<Vec<_>>() {
-            self.name(HTTP_ROUTE, &name.1, location);
+            self.name(HTTP_ROUTE, &name.1, location, true);
             self.changed.insert(name);
         }
     }
@@ -386,6 +396,16 @@ impl Overlaid {
     pub(crate) fn has_routes(&self) -> bool {
         all_routes(&self.objects).next().is_some()
     }
+}
+
+/// Whether applying a manifest changes an object. What kubectl and GitOps tools note on it does not count.
+pub(crate) fn is_edit(before: &Resource, after: &Resource) -> bool {
+    let settings = |resource: &Resource| {
+        let mut annotations = resource.metadata.annotations.clone();
+        annotations.retain(|key, _| !BOOKKEEPING.iter().any(|prefix| key.starts_with(prefix)));
+        annotations
+    };
+    before.spec != after.spec || settings(before) != settings(after)
 }
 
 /// The objects that declare hosts, each with its source.

@@ -38,12 +38,12 @@ use tokio::time::Instant;
 pub use self::logins::{GivenToken, read_logins};
 pub use self::read_only::Secrets;
 pub use self::routing_objects::{Extent, RoutingObjects};
-pub use self::visitors::{Ended, PredictedFacts, Visitors, read_hosts};
+pub use self::visitors::{Baseline, Ended, PredictedFacts, Visitors, read_hosts};
 use crate::cache::{Cache, Source};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
 use crate::config::Config;
-use crate::credentials::{Credentials, Tokens};
+use crate::credentials::Tokens;
 use crate::dispatcher::next_slice;
 use crate::leader::Lease;
 use crate::limits::PREVIEW_RECONCILES_MAX;
@@ -85,6 +85,8 @@ pub enum Scope {
     Everything,
     /// These resources, their descendants, the ancestors of both, and any resource that their changes requeue.
     Around(BTreeSet<MemberId>),
+    /// These resources, and any resource that their changes requeue.
+    Only(BTreeSet<MemberId>),
 }
 
 /// The result of a dry run.
@@ -201,14 +203,17 @@ pub async fn preview_with_end(
     (preview, Ended::new(context, overlay, count))
 }
 
-/// Wakes, once, each resource that waits for the rules of a tunnel, or whose deletion waits for a host to go. The dry run may have
-/// written those since, and the operator would see that at its next try. Returns whether there was one.
+/// Wakes, once, each resource that waits for the rules of a tunnel, for another's destination, or for a host to go before its
+/// deletion. The dry run may have written those since, and the operator would see that at its next try. Returns whether there was one.
 fn retry_waiting(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BTreeSet<MemberId>) -> bool {
     let mut state = shared.lock();
     let is_waiting = |member: &&MemberId| {
-        let reason = match kinds::kind(member.kind) {
-            Some(kind) if kind.balancing.is_some() => Reason::HostNotServed,
-            Some(kind) if kind.hooks.exposure.opens.is_some() => Reason::InUse,
+        let reasons: &[Reason] = match kinds::kind(member.kind) {
+            Some(kind) if kind.balancing.is_some() => &[Reason::HostNotServed],
+            Some(kind) if kind.hooks.exposure.keeps_closed.is_some() => {
+                &[Reason::InUse, Reason::AlreadyExists]
+            }
+            Some(kind) if kind.hooks.exposure.opens.is_some() => &[Reason::InUse],
             _ => return false,
         };
         !retried.contains(*member)
@@ -216,7 +221,7 @@ fn retry_waiting(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BT
                 .cache
                 .get(member.kind, &member.key)
                 .found()
-                .is_some_and(|resource| resource.has_reason(reason))
+                .is_some_and(|resource| reasons.iter().any(|reason| resource.has_reason(*reason)))
     };
     let waiting = BTreeSet::from_iter(reconciles.counts.keys().filter(is_waiting).cloned());
     let has_any = !waiting.is_empty();
@@ -389,14 +394,12 @@ fn context(
     shared: &Arc<Shared>,
     overlay: Overlay,
 ) -> Context {
-    let sender = sender(kubernetes, transport, config, &shared.metrics, Lease::unneeded());
-    let (kubernetes, kubernetes_timeout) = (sender.kubernetes.clone(), sender.kubernetes_timeout);
+    let sender = sender(kubernetes, transport.clone(), config, &shared.metrics, Lease::unneeded());
     Context {
         old_lease: Lease::unneeded(),
         lease: config.lease.clone(),
         shared: Arc::clone(shared),
-        // A preview does not know when the operator first saw a token, so no token counts as new.
-        credentials: Credentials::new(kubernetes, kubernetes_timeout, None),
+        credentials: crate::reader::credentials(sender.kubernetes.clone(), &transport, config),
         sender: Arc::new(sender),
         registrar: config.registry.clone().map(|it| Registrar::new(it, true)),
         effects: Effects::DryRun(overlay),
@@ -434,6 +437,7 @@ fn begin(shared: &Shared, scope: &Scope) {
     let wanted = match scope {
         Scope::Everything => None,
         Scope::Around(members) => Some(around(&state.cache, members)),
+        Scope::Only(members) => Some(members.clone()),
     };
     let now = Instant::now();
     for member in

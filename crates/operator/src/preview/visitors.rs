@@ -13,7 +13,7 @@ use plan::model::{MemberId, Part, Request, Write};
 use plan::routing::index::{Index, TunnelSource};
 use plan::routing::model::DefaultTunnelAccess;
 use plan::trace::live::Live;
-use plan::trace::{Edit, Facts, Moment, VisitorsView};
+use plan::trace::{Edit, Facts, Moment, VisitorsView, split_by_cause};
 use tokio::time::timeout;
 
 use super::read_only::{self, Count};
@@ -57,12 +57,24 @@ pub struct Ended {
 pub struct Visitors {
     /// The hosts whose visitors would notice.
     pub view: VisitorsView,
+    /// What visitors would notice without the manifests too. It is not in `view`.
+    pub anyway: VisitorsView,
     /// What could not be read, so that there may be more.
     pub unread: Vec<String>,
     /// What the token may not read, although no manifest needs that.
     pub skipped: Option<String>,
-    /// The number of requests that this took.
-    pub reads: usize,
+    /// Whether anything was asked of Cloudflare for it.
+    pub has_read: bool,
+}
+
+/// The end of a dry run of the cluster's own manifests, with which the new ones are compared.
+pub struct Baseline<'b> {
+    /// The state at its end.
+    pub ended: &'b Ended,
+    /// The resources for which the two dry runs write the same.
+    pub same_writes: &'b BTreeSet<MemberId>,
+    /// Whether it assumes that Cloudflare accepts a write which fails now, and which the new manifests may repair.
+    pub is_doubtful: bool,
 }
 
 /// Returns the facts of a cluster, with the ID of the default tunnel that the dry run has found.
@@ -129,34 +141,52 @@ impl Ended {
         None
     }
 
-    /// Compares each host with its state in the world that the manifests were applied to.
-    pub async fn visitors(self, before: World, config: &Config) -> Visitors {
+    /// Reads the way of the hosts after this dry run's writes, and gives the sites in `after` their addresses.
+    async fn live_after(&self, reader: &mut HostReader<'_>, before: &Facts, after: &mut Facts) -> Live {
+        let mut live = reader.read(View::After(&self.overlay)).await;
+        live.add_side_effects(before, after, &self.written().0);
+        for part in self.cloudflare_writes() {
+            live.add_site_write([before, after], &part.member, &part.write);
+        }
+        live.give_addresses(after);
+        live
+    }
+
+    /// Compares each host with its state in the world that the manifests were applied to, and with the `baseline`.
+    pub async fn visitors(self, before: World, baseline: Option<Baseline<'_>>, config: &Config) -> Visitors {
         let (earlier, mut reader) = (self.count.get(), HostReader::new(&self.context));
         let interruptions = self.overlay.interruptions();
         let clusters = [shared(before, config), Arc::clone(&self.context.shared)];
         let unread_holders = self.add_holders(&clusters[0]).await;
         let [mut old, mut new] = clusters.each_ref().map(|cluster| facts_of(cluster, &clusters[1]));
+        // Without a write, the baseline is the present state.
+        let mut baseline = baseline
+            .filter(|baseline| baseline.ended.cloudflare_writes().next().is_some())
+            .map(|baseline| (facts_of(&baseline.ended.context.shared, &clusters[1]), baseline));
         // A person who is removed may still get in somewhere else.
         reader.add_all_policies();
         reader.add_changed_sites(&old, &new);
         old.add_sites_of(&new);
         new.add_sites_of(&old);
-        for facts in [&old, &new] {
+        if let Some((base, _)) = &mut baseline {
+            base.add_sites_of(&new);
+        }
+        for facts in [&old, &new].into_iter().chain(baseline.as_ref().map(|(base, _)| base)) {
             reader.add_hosts(facts);
             reader.add_wildcards(facts);
         }
         for cluster in &clusters {
             reader.add_tokens(cluster, config.routing.as_ref()).await;
         }
-        let mut live =
-            [reader.read(View::Before(&self.overlay)).await, reader.read(View::After(&self.overlay)).await];
-        let (written, policies) = self.written();
-        live[1].add_side_effects(&old, &new, &written);
-        for part in self.cloudflare_writes() {
-            live[1].add_site_write([&old, &new], &part.member, &part.write);
-        }
+        let live = [
+            reader.read(View::Before(&self.overlay)).await,
+            self.live_after(&mut reader, &old, &mut new).await,
+        ];
+        let base_live = match &mut baseline {
+            Some((base, baseline)) => Some(baseline.ended.live_after(&mut reader, &old, base).await),
+            None => None,
+        };
         live[0].give_addresses(&mut old);
-        live[1].give_addresses(&mut new);
         let facts = [&old, &new];
         let [before, after] = [0, 1].map(|at| Moment { facts: facts[at], live: &live[at] });
         let flags = config.routing.as_ref().and_then(|routing| routing.flags.as_ref());
@@ -174,8 +204,28 @@ impl Ended {
         }
         unread.sort();
         unread.dedup();
-        let view = Edit { before, after, written: &written, policies: &policies, has_default_tunnel }.view();
-        Visitors { view, unread, skipped: live[0].skipped.clone(), reads: self.count.get() - earlier }
+        let (written, policies) = self.written();
+        let edit = Edit { before, after, written: &written, policies: &policies, has_default_tunnel };
+        let (view, anyway) = match baseline.as_ref().zip(base_live.as_ref()) {
+            Some(((facts, baseline), live)) => baseline.split(edit, Moment { facts, live }),
+            None => (edit.view(), VisitorsView::default()),
+        };
+        let (skipped, has_read) = (live[0].skipped.clone(), self.count.get() > earlier);
+        Visitors { view, anyway, unread, skipped, has_read }
+    }
+}
+
+impl Baseline<'_> {
+    /// Returns what the manifests of an edit change for visitors, and what changes either way. `base` is the baseline's end.
+    fn split<'e>(&self, edit: Edit<'e>, base: Moment<'e>) -> (VisitorsView, VisitorsView) {
+        let pending = if self.is_doubtful {
+            VisitorsView::default()
+        } else {
+            Edit { after: base, written: &self.ended.written().0, policies: &[], ..edit }.view()
+        };
+        let mut policies = edit.policies.to_vec();
+        policies.retain(|(policy, _)| !self.same_writes.contains(policy));
+        split_by_cause(edit.view(), &pending, Edit { before: base, policies: &policies, ..edit }.view())
     }
 }
 

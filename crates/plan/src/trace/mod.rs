@@ -104,6 +104,7 @@ pub use self::targets::{Promise, Skip, Target, Targets};
 pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{
     Direction, Edit, Effect, Moment, PersonChange, Question, Unjudged, VisitorChange, VisitorsView,
+    split_by_cause,
 };
 pub use self::zone::zone_health;
 pub use crate::model::finding::{Entry, Step};

@@ -7,7 +7,8 @@ use clap::{Args, ValueEnum};
 use serde_json::Value;
 use url::Url;
 
-use super::gate::{self, FailOn};
+use super::allowed::Allowed;
+use super::gate::{EffectParser, FailOn, Gate};
 use crate::flags::{
     DeletionPolicy, IngressArguments, ManifestArguments, OperatorFlags, Overrides, OwnershipArguments,
     ScopeArguments, trimmed,
@@ -71,27 +72,37 @@ pub struct PlanArguments {
     /// Exit with 1 if the plan destroys data or unmanaged objects
     ///
     /// That is the case if it deletes a zone, database, KV namespace, bucket, queue or Durable Object class, or anything
-    /// that is listed under "Lost with it", or if a bucket's lifecycle rules would delete more objects.
+    /// that is listed under "Lost with it", or if a bucket's lifecycle rules would delete more objects. A resource that has
+    /// kflare.dev/deletion-policy: delete in the cluster passes, and so does an expiry that kflare.dev/confirm-expiry names.
     #[arg(long, env = "KFLARE_FAIL_ON_DATA_LOSS", value_parser = BoolishValueParser::new(), conflicts_with = "no_cluster")]
     pub fail_on_data_loss: bool,
 
     /// Exit with 1 if a host has one of these effects, separated by commas
     ///
-    /// The plan also fails if it cannot judge a host that it affects.
+    /// The plan also fails if it cannot judge a host that the manifests may affect. What kflare would do without them too, such
+    /// as correcting drift, fails nothing.
     #[arg(
         long,
         env = "KFLARE_FAIL_ON",
         value_name = "EFFECT",
         value_delimiter = ',',
+        value_parser = EffectParser,
         conflicts_with = "no_cluster"
     )]
     pub fail_on: Vec<FailOn>,
 
-    /// A host that may be public despite --fail-on (repeatable, or separated by commas)
+    /// Hosts or paths that may be public despite --fail-on (repeatable, or a list)
     ///
-    /// A * stands for any characters within one label, as in *.preview.example.com or pr-*.example.com.
-    #[arg(long, env = "KFLARE_ALLOW_PUBLIC", value_name = "HOST", value_delimiter = ',', value_parser = gate::parse_host)]
-    pub allow_public: Vec<String>,
+    /// Separate them with commas, spaces or line breaks. An entry such as n8n.example.com/webhook excuses only that path and
+    /// those below it. A * stands for any characters within one label, as in *.preview.example.com or pr-*.example.com.
+    #[arg(long, env = "KFLARE_ALLOW_PUBLIC", value_name = "HOST", value_parser = Allowed::parse)]
+    pub allow_public: Vec<Allowed>,
+
+    /// Hosts or paths that may be withdrawn despite --fail-on (repeatable, or a list)
+    ///
+    /// The entries are as for --allow-public.
+    #[arg(long, env = "KFLARE_ALLOW_WITHDRAWN", value_name = "HOST", value_parser = Allowed::parse)]
+    pub allow_withdrawn: Vec<Allowed>,
 
     /// Path to the kubeconfig file
     ///
@@ -117,7 +128,7 @@ pub struct PlanArguments {
     /// The operator's default deletion policy
     ///
     /// It applies to deleted resources that have no kflare.dev/deletion-policy annotation.
-    #[arg(long, env = "DEFAULT_DELETION_POLICY", value_name = "POLICY", default_value = "delete")]
+    #[arg(long, value_name = "POLICY", default_value = "delete")]
     pub default_deletion_policy: DeletionPolicy,
 
     /// The flags for deletion guards and adoption.
@@ -132,7 +143,7 @@ pub struct PlanArguments {
     ///
     /// Unless you set it, the other namespaces are searched too. The plan uses the settings of the operator's Deployment,
     /// except for those that you give as flags.
-    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
+    #[arg(long, value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
     pub operator_namespace: String,
 
     /// Output format
@@ -203,6 +214,14 @@ pub(super) enum PlanUsageError {
 }
 
 impl PlanArguments {
+    pub(super) fn gate(&self) -> Gate {
+        Gate {
+            effects: self.fail_on.iter().copied().collect(),
+            public: Allowed::union(&self.allow_public),
+            withdrawn: Allowed::union(&self.allow_withdrawn),
+        }
+    }
+
     /// Checks that the flags select something to plan.
     pub(super) fn check(&self) -> Result<(), PlanUsageError> {
         match self {
@@ -232,8 +251,8 @@ Exit codes:
   1  The plan failed, a resource is blocked, or a --fail-on flag applies
   2  There are changes, and nothing is blocked
 
-A resource can be blocked by a conflict, an API error or a missing parent, for example. Paused resources do not
-affect the exit code. Without --all, neither do problems unrelated to the manifests.
+A resource can be blocked by a conflict, an API error or a missing parent, for example. Without --all, problems
+unrelated to the manifests do not affect the exit code. Paused resources are planned as if they were resumed.
 
 Examples:
   # Preview the effect of `kubectl apply -f dns/` on Cloudflare
@@ -245,8 +264,8 @@ Examples:
   # Write a pull request comment that includes the effect of removed files
   kflare plan -k cloudflare/ --prune -l team=platform -o markdown
 
-  # Fail if a host goes down, or if strangers would reach any but this one
-  kflare plan -f apps/ --fail-on down,public,new-public \\
+  # Fail if a host goes down or away, or if strangers would reach any but this one
+  kflare plan -f apps/ --fail-on down,public,new-public,withdrawn \\
     --allow-public www.example.com
 
   # Show drift for the whole cluster

@@ -1,7 +1,7 @@
-//! Separates the effects of the manifests from problems and drift that exist without them.
+//! Separates the effects of the manifests from problems and drift that exist without them, by comparing with the baseline:
+//! a plan of the unmodified cluster.
 //!
-//! For example, another team's blocked record in the same zone should not fail your plan. Such resources are found by
-//! comparing with a second plan of the unmodified cluster.
+//! For example, another team's blocked record in the same zone should not fail your plan.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,22 +39,39 @@ pub(super) fn concerned(overlay: &Overlay, wanted: &BTreeSet<MemberId>) -> BTree
     reached
 }
 
-/// The resources outside `concerned` that have changes, are blocked or are paused.
-pub(super) fn others(findings: &Findings, concerned: &BTreeSet<MemberId>) -> BTreeSet<MemberId> {
-    let restless = findings.objects.iter().filter(|object| !object.is_at_rest());
-    restless.map(|object| object.member.clone()).filter(|member| !concerned.contains(member)).collect()
+/// Marks the resources that have the same result in the `baseline`.
+pub(super) fn mark(findings: &mut Findings, baseline: &Findings) {
+    let baseline = BTreeMap::from_iter(baseline.objects.iter().map(|object| (&object.member, object)));
+    for object in findings.objects.iter_mut().filter(|object| !object.is_at_rest()) {
+        // A blocker hides what an edit would do.
+        let hides_edit = object.is_edited && object.blocker.is_some();
+        object.is_anyway =
+            !hides_edit && baseline.get(&object.member).is_some_and(|then| is_same(object, then));
+    }
 }
 
-/// Moves those of `others` that have the same result in `before`, the plan without the manifests, to `findings.apart`.
-/// Drops the writes that are only for them.
-pub(super) fn set_apart(findings: &mut Findings, others: &BTreeSet<MemberId>, before: Findings) {
-    let before: BTreeMap<MemberId, Finding> = {
-        findings.reads += before.reads;
-        before.objects.into_iter().map(|object| (object.member.clone(), object)).collect()
-    };
+/// Whether the baseline assumes that a write succeeds which fails now, and the manifests change that resource or a kind that it
+/// can wait for. No dry run predicts that Cloudflare refuses a custom domain until its Worker exists, for example.
+pub(super) fn may_repair(findings: &Findings, baseline: &Findings) -> bool {
+    let own = findings
+        .objects
+        .iter()
+        .filter(|object| object.is_edited || !object.is_anyway && !object.is_at_rest());
+    let own = BTreeSet::from_iter(own.map(|object| &object.member));
+    let own_kinds = BTreeSet::from_iter(own.iter().map(|member| member.kind));
+    baseline.objects.iter().filter(|object| object.doubt.is_some()).any(|object| {
+        let mut references = kinds::kind(object.member.kind).into_iter().flat_map(|kind| kind.references);
+        own.contains(&object.member) || references.any(|reference| own_kinds.contains(reference.kind))
+    })
+}
+
+/// Moves the resources outside `concerned` whose result does not depend on the manifests to `findings.apart`. Drops the writes
+/// that are only for them.
+pub(super) fn set_apart(findings: &mut Findings, concerned: &BTreeSet<MemberId>) {
     let is_apart = |object: &Finding| {
-        others.contains(&object.member)
-            && before.get(&object.member).is_some_and(|then| is_same(object, then))
+        !concerned.contains(&object.member)
+            && (object.is_anyway
+                || object.paused.is_some() && object.actions.is_empty() && object.blocker.is_none())
     };
     let (apart, objects) = std::mem::take(&mut findings.objects).into_iter().partition(is_apart);
     (findings.objects, findings.apart) = (objects, apart);
@@ -66,13 +83,11 @@ pub(super) fn set_apart(findings: &mut Findings, others: &BTreeSet<MemberId>, be
     findings.notes.extend(note(&known).into_iter().chain(error_note(&failing)));
 }
 
-/// Whether both have the same actions, blocking reason and paused state. Messages are not compared, because they may
+/// Whether both have the same actions and blocking reason. Messages are not compared, because they may
 /// contain counts.
 fn is_same(now: &Finding, then: &Finding) -> bool {
     let reason = |object: &Finding| object.blocker.as_ref().map(|blocker| blocker.reason.clone());
-    now.actions == then.actions
-        && reason(now) == reason(then)
-        && now.paused.is_some() == then.paused.is_some()
+    now.actions == then.actions && reason(now) == reason(then)
 }
 
 fn error_note(apart: &[&Finding]) -> Option<String> {

@@ -1,20 +1,22 @@
 //! Merges the manifests over the cluster's objects, and runs the operator's reconciles on the result.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use jiff::Timestamp;
-use operator::preview::{Ended, Extent, Preview, RoutingObjects, Scope, Visitors, World, preview_with_end};
+use operator::cloudflare::budgets::Budgets;
+use operator::preview::{Ended, Extent, Preview, RoutingObjects, Scope, World, preview_with_end};
 use operator::{Config, Transport};
+use plan::MemberId;
 use plan::model::resources::zone_kind;
-use plan::trace::{Effect, VisitorChange};
-use plan::{Act, MemberId, Request};
 
 use super::overlay::{Intent, Layer, Overlay, OverlayError};
+use super::pauses::Pauses;
 use super::routing_inputs::RoutingInputs;
 use super::{PlanRequest, attribution, settings};
 use crate::cluster::open_zones;
 use crate::preview::inventory::Inventory;
-use crate::preview::routing_objects::{Live, Overlaid};
+use crate::preview::routing_objects::Overlaid;
 
 /// What the dry runs of one plan share.
 pub(super) struct Planner<'p> {
@@ -22,6 +24,8 @@ pub(super) struct Planner<'p> {
     pub(super) cloudflare: Transport,
     pub(super) config: &'p Config,
     pub(super) now: Timestamp,
+    /// Whether to plan as if nothing were paused or frozen.
+    pub(super) resumes: bool,
 }
 
 /// One dry run, with its inputs.
@@ -35,8 +39,10 @@ pub(super) struct DryRun {
     pub(super) config: Config,
     /// The resources that the manifests are about.
     pub(super) concerned: BTreeSet<MemberId>,
-    /// Whether it has written the rules and records of routes.
-    pub(super) has_hosts: bool,
+    /// How many of the routes' rules and records it has written.
+    pub(super) extent: Extent,
+    /// What it has resumed.
+    pub(super) pauses: Pauses,
     /// Why routes are missing from it.
     pub(super) unread: Vec<String>,
 }
@@ -85,81 +91,44 @@ impl Planner<'_> {
         }
         let concerned = attribution::concerned(&overlay, &wanted);
         let scope = if question.all { Scope::Everything } else { Scope::Around(wanted) };
-        let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
+        let mut world =
+            World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
+        let pauses = if self.resumes { Pauses::lift(&mut world) } else { Pauses::default() };
         let (found, ended) =
             preview_with_end(self.client(), self.cloudflare.clone(), world, &scope, &config).await;
-        let has_hosts = extent != Extent::OwnershipOnly;
-        Ok(DryRun { found, ended, overlay, laid, config: *config, concerned, has_hosts, unread })
+        Ok(DryRun { found, ended, overlay, laid, config: *config, concerned, extent, pauses, unread })
     }
 
     /// Returns the cluster without the manifests.
     pub(super) async fn unchanged(&self, laid: Option<&Overlaid>) -> Result<Overlay, OverlayError> {
         let mut before = Layer::new(self.inventory, self.now)?.over(Vec::new(), Intent::Apply, None).await?;
         before.world.traffic = laid.map(Overlaid::before);
+        if self.resumes {
+            before.world.resume();
+        }
         Ok(before)
     }
 
-    /// Says what a dry run changes for visitors. If that has left out the cluster's routes, it runs again with them, because
-    /// they follow a tunnel and take over a host that a record gives up.
-    pub(super) async fn visitors(
+    /// Repeats a dry run without its manifests, for these members. Also returns the cluster that it has started from.
+    pub(super) async fn baseline(
         &self,
-        question: &PlanRequest<'_>,
-        (ended, laid, config): (Ended, Option<&Overlaid>, &Config),
-        has_hosts: bool,
-    ) -> Result<Visitors, OverlayError> {
-        let question = PlanRequest { is_for_visitors: true, validates_rules: false, ..question.clone() };
-        let mut inputs = RoutingInputs::default();
-        if !has_hosts {
-            inputs = RoutingInputs::read(&question, self.inventory, self.config).await?;
+        run: &DryRun,
+        members: BTreeSet<MemberId>,
+        validates_rules: bool,
+    ) -> Result<(Preview, Ended, Overlay), OverlayError> {
+        let mut cluster = self.unchanged(run.laid.as_ref()).await?;
+        let mut world = World { validates_rules, ..std::mem::take(&mut cluster.world) };
+        if let Some(traffic) = &mut world.traffic {
+            traffic.extent = run.extent;
+        } else if !run.unread.is_empty() {
+            world.traffic = Some(RoutingObjects::default());
         }
-        if inputs.live.as_ref().is_some_and(Live::has_routes) {
-            let again = self.run(&question, inputs).await?;
-            let before = self.unchanged(again.laid.as_ref()).await?.world;
-            let mut visitors = again.ended.visitors(before, &again.config).await;
-            visitors.unread.extend(again.unread);
-            return Ok(Visitors { reads: visitors.reads + again.found.reads, ..visitors });
-        }
-        let mut visitors = ended.visitors(self.unchanged(laid).await?.world, config).await;
-        visitors.unread.extend(inputs.unread.into_iter().chain(inputs.unread_gateways));
-        Ok(visitors)
-    }
-
-    /// Drops the new hosts that a dry run without the manifests publishes too, such as that of a custom domain which waits
-    /// for its Worker. Only the hosts of resources outside `concerned` are in question, and only if none of the `acts` writes a
-    /// kind that they can wait for. No dry run predicts that Cloudflare refuses a domain until then.
-    pub(super) async fn drop_unrelated_hosts(
-        &self,
-        visitors: &mut Visitors,
-        (laid, config): (Option<&Overlaid>, &Config),
-        concerned: &BTreeSet<MemberId>,
-        acts: &[Act],
-    ) -> Result<(), OverlayError> {
-        let writes = acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
-        let written = BTreeSet::from_iter(writes.flat_map(|act| &act.parts).map(|part| part.member.kind));
-        let is_unrelated = |server: &MemberId| {
-            let Some(kind) = kinds::kind(server.kind) else { return false };
-            !concerned.contains(server)
-                && !kind.references.iter().any(|reference| written.contains(reference.kind))
-        };
-        let is_in_question = |change: &VisitorChange| {
-            matches!(change.effect, Effect::New | Effect::NewPublic)
-                && change.server.as_ref().is_some_and(is_unrelated)
-        };
-        let changes = visitors.view.changes.iter().filter(|change| is_in_question(change));
-        let others = BTreeSet::from_iter(changes.filter_map(|change| change.server.clone()));
-        if others.is_empty() {
-            return Ok(());
-        }
-        let (world, scope) = (self.unchanged(laid).await?.world, Scope::Around(others));
+        // Nearly all of its reads are replayed, and those must not wait for the rate limit.
+        let config = Config { budgets: Arc::new(Budgets::new(0)), ..run.config.clone() };
         let (found, ended) =
-            preview_with_end(self.client(), self.cloudflare.clone(), world, &scope, config).await;
-        let anyway = ended.visitors(self.unchanged(laid).await?.world, config).await;
-        visitors.reads += found.reads + anyway.reads;
-        visitors
-            .view
-            .changes
-            .retain(|change| !is_in_question(change) || !anyway.view.changes.contains(change));
-        Ok(())
+            preview_with_end(self.client(), self.cloudflare.clone(), world, &Scope::Only(members), &config)
+                .await;
+        Ok((found, ended, cluster))
     }
 }
 

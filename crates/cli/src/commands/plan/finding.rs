@@ -4,11 +4,13 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use kinds::Key;
+use kinds::names::DELETION_POLICY;
 use operator::preview::{PhaseOrder, Preview, Visitors};
 use plan::audit;
 use plan::model::{Act, MemberId, OBSERVE, Request, listed};
 
 use super::action::{self, Action};
+use super::gaps::ForeignRoutes;
 use super::losses::Losses;
 use super::overlay::Overlay;
 use super::risks::Risks;
@@ -48,14 +50,21 @@ pub(super) struct Finding {
     pub(super) losses: Losses,
     pub(super) risks: Risks,
     pub(super) blocker: Option<Blocker>,
-    /// The condition message, if the resource is paused. A paused resource does not count as blocked.
+    /// Says that the resource is paused, if it is. Its actions then wait.
     pub(super) paused: Option<String>,
     /// Why the planned writes may fail, although the dry run found no obstacle, or why the object is not deleted.
     pub(super) doubt: Option<String>,
+    /// Whether the manifests add, change or delete the resource.
+    pub(super) is_edited: bool,
+    /// Whether the plan has the same result for it without the manifests.
+    pub(super) is_anyway: bool,
+    /// Whether the resource in the cluster has the deletion policy `delete`.
+    pub(super) is_deletion_confirmed: bool,
 }
 
 /// A complete plan, ready to be rendered.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent fact")]
 pub(super) struct Findings {
     /// The resources, sorted by kind (parents first) and then by name.
     pub(super) objects: Vec<Finding>,
@@ -84,6 +93,15 @@ pub(super) struct Findings {
     pub(super) gate_failures: Vec<String>,
     /// Whether the Ingresses of the default tunnel are left out, because the flags name none.
     pub(super) omits_routes: bool,
+    /// A sentence for each frozen account.
+    pub(super) frozen: Vec<String>,
+    /// Whether the manifests change something on the way of a host.
+    pub(super) touches_hosts: bool,
+    /// What the plan has left out or assumed, although the manifests may change a host with it.
+    pub(super) gaps: Vec<String>,
+    pub(super) foreign_routes: ForeignRoutes,
+    /// Whether `--fail-on` is set, so that only the manifests' own problems fail the plan.
+    pub(super) is_gate: bool,
 }
 
 impl Finding {
@@ -131,7 +149,21 @@ impl Finding {
             .filter(|_| writes && blocker.is_none())
             .and_then(|(kind, after)| notes::doubt(kind, overlay.before.get(member), after))
             .or_else(|| preview.kept.get(member).cloned());
-        Self { member: member.clone(), location, name, actions, losses, risks, blocker, paused, doubt }
+        let policy = overlay.before.get(member).and_then(|before| before.annotation(DELETION_POLICY));
+        Self {
+            member: member.clone(),
+            location,
+            name,
+            actions,
+            losses,
+            risks,
+            blocker,
+            paused,
+            doubt,
+            is_edited: overlay.edited.contains(member),
+            is_anyway: false,
+            is_deletion_confirmed: policy == Some("delete"),
+        }
     }
 
     pub(super) fn has(&self, wanted: fn(&Action) -> bool) -> bool {
@@ -149,7 +181,7 @@ impl Finding {
     }
 
     /// Whether its deletion would destroy data. Without the guards, nothing reads whether a store is empty.
-    fn destroys_data(&self) -> bool {
+    pub(super) fn destroys_data(&self) -> bool {
         let holds_data = kinds::kind(self.member.kind).is_some_and(|kind| kind.holds_data);
         holds_data && !self.losses.is_empty || self.losses.may_destroy_data()
     }
@@ -265,24 +297,6 @@ impl Findings {
         counts
     }
 
-    /// Fails the plan, with a note, for each write that destroys data or more than its own object.
-    pub(super) fn refuse_data_loss(&mut self) {
-        for object in self.objects.iter().filter(|object| object.change_warning().is_some()) {
-            self.is_refused = true;
-            self.notes.push(format!("--fail-on-data-loss: the change of {} destroys data", object.member));
-        }
-        for object in self.objects.iter().filter(|object| object.has(|it| matches!(it, Action::Delete(_)))) {
-            if object.destroys_data() {
-                self.is_refused = true;
-                self.notes.push(format!(
-                    "--fail-on-data-loss: deleting {} destroys data; to keep it, first apply {}: retain",
-                    object.member,
-                    kinds::names::DELETION_POLICY
-                ));
-            }
-        }
-    }
-
     /// Adds one note for each reason why planned writes may fail.
     pub(super) fn note_doubts(&mut self) {
         let mut doubts: BTreeMap<&String, Vec<String>> = BTreeMap::new();
@@ -314,6 +328,7 @@ impl Findings {
         let observes = |object: &Finding| object.has(|deed| matches!(deed, Action::Observe(_)));
         !self.acts.is_empty()
             || !self.visitors.view.changes.is_empty()
+            || !self.visitors.anyway.changes.is_empty()
             || self.has_cluster && self.objects.iter().any(observes)
             || self.served.as_ref().is_some_and(RoutingPlan::changes_rules)
     }
@@ -335,6 +350,22 @@ impl Findings {
         self.lacks_routes
             || self.objects.iter().any(|object| object.blocker.is_some())
             || self.served.as_ref().is_some_and(RoutingPlan::is_blocked)
+    }
+
+    /// Whether that fails the plan. An unchanged resource does not while it is paused. For a gate, neither does one that is
+    /// blocked without the manifests too, because it would fail every pull request.
+    pub(super) fn fails_for_a_blocker(&self) -> bool {
+        let is_excused = |object: &Finding| {
+            !object.is_edited && object.paused.is_some() || self.is_gate && object.is_anyway
+        };
+        let fails_for_routes = |served: &RoutingPlan| match (self.is_gate, self.touches_hosts) {
+            (false, _) => served.is_blocked(),
+            (true, true) => served.has_new_blocker() || served.has_failure(),
+            (true, false) => served.has_new_blocker(),
+        };
+        self.lacks_routes
+            || self.objects.iter().any(|object| object.blocker.is_some() && !is_excused(object))
+            || self.served.as_ref().is_some_and(fails_for_routes)
     }
 }
 

@@ -1,12 +1,15 @@
 //! Decides whether `--fail-on` fails a plan for what its visitors' view shows.
 
 use std::collections::BTreeSet;
+use std::ffi::OsStr;
 
-use clap::ValueEnum;
-use kinds::hooks::domain_name::matches_pattern;
-use operator::preview::Visitors;
+use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
+use clap::{Arg, Command, ValueEnum};
 use plan::model::listed;
 use plan::trace::{Effect, Entry, Question, VisitorChange};
+
+use super::allowed::Allowed;
+use super::finding::Findings;
 
 /// An effect on a host that can fail a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
@@ -17,6 +20,24 @@ pub enum FailOn {
     Public,
     /// A host was unreachable, and strangers will get in
     NewPublic,
+    /// A host is no longer served, because no manifest asks for it or its login admits nobody
+    Withdrawn,
+}
+
+/// Parses an effect with spaces around it, as in `down, public`.
+#[derive(Clone)]
+pub(super) struct EffectParser;
+
+impl TypedValueParser for EffectParser {
+    type Value = FailOn;
+
+    fn parse_ref(&self, command: &Command, arg: Option<&Arg>, value: &OsStr) -> Result<FailOn, clap::Error> {
+        EnumValueParser::new().parse_ref(command, arg, value.to_string_lossy().trim().as_ref())
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(FailOn::value_variants().iter().filter_map(ValueEnum::to_possible_value)))
+    }
 }
 
 impl FailOn {
@@ -24,7 +45,8 @@ impl FailOn {
         match (self, change.effect) {
             (Self::Down, Effect::Down)
             | (Self::Public, Effect::Public)
-            | (Self::NewPublic, Effect::NewPublic) => true,
+            | (Self::NewPublic, Effect::NewPublic)
+            | (Self::Withdrawn, Effect::Withdrawn) => true,
             (Self::Public, Effect::AdmitsMore) => change.entry_after == Entry::Anybody,
             (Self::Public, Effect::NewPublic) => change.former_host.is_some(),
             _ => false,
@@ -33,62 +55,71 @@ impl FailOn {
 
     /// Says why these hosts fail the plan, and what to do.
     fn failure(self, hosts: &str) -> String {
-        let fix = "require a login that names its users, or pass --allow-public for a host that is meant to be public";
+        let fix = "require a login that names its users, or pass --allow-public for a host or path that is meant to be public";
         match self {
             Self::Down => format!("--fail-on down: {hosts} would go down"),
             Self::Public => {
                 format!("--fail-on public: strangers would no longer be kept out of {hosts}; {fix}")
             }
             Self::NewPublic => format!("--fail-on new-public: strangers would reach {hosts}; {fix}"),
+            Self::Withdrawn => format!(
+                "--fail-on withdrawn: {hosts} would no longer be served; restore what is missing, or pass --allow-withdrawn for \
+                 a host that is meant to go"
+            ),
         }
     }
 }
 
-/// Returns why the plan fails. `allowed` has the patterns of the hosts that may be public.
-pub(super) fn failures(visitors: &Visitors, effects: &[FailOn], allowed: &[String]) -> Vec<String> {
-    let is_excused = |effect: FailOn, host: &str| {
-        effect != FailOn::Down && allowed.iter().any(|pattern| matches_pattern(pattern, host, '.'))
-    };
-    let named = |hosts: BTreeSet<String>| (!hosts.is_empty()).then(|| listed(&Vec::from_iter(hosts)));
-    let (mut failures, mut unjudged) = (Vec::new(), BTreeSet::new());
-    for effect in BTreeSet::from_iter(effects.iter().copied()) {
-        let changes = visitors.view.changes.iter().filter(|change| effect.applies_to(change));
-        let places = changes
-            .filter(|change| !is_excused(effect, &change.host))
-            .map(|change| format!("{}{}", change.host, change.path.as_deref().unwrap_or_default()));
-        failures.extend(named(places.collect()).map(|hosts| effect.failure(&hosts)));
-        let question = if effect == FailOn::Down { Question::Served } else { Question::Entry };
-        let open = visitors
-            .view
-            .unjudged
-            .iter()
-            .filter(|host| host.question == question && !is_excused(effect, &host.host));
-        unjudged.extend(open.map(|host| host.host.clone()));
-    }
-    failures.extend(
-        named(unjudged)
-            .map(|hosts| format!("--fail-on: the plan changes {hosts}, and cannot judge the result")),
-    );
-    if !effects.is_empty()
-        && let Some(why) = visitors.unread.first()
-    {
-        failures.push(format!("--fail-on: the plan cannot judge all hosts: {why}"));
-    }
-    failures
+/// The flags that say which changes for visitors fail a plan.
+#[derive(Debug, Default)]
+pub(super) struct Gate {
+    pub(super) effects: BTreeSet<FailOn>,
+    pub(super) public: Allowed,
+    pub(super) withdrawn: Allowed,
 }
 
-/// Checks a value of `--allow-public`.
-pub(super) fn parse_host(text: &str) -> Result<String, &'static str> {
-    let host = text.trim().trim_end_matches('.').to_ascii_lowercase();
-    let is_label = |label: &str| {
-        !label.is_empty() && label.chars().all(|c| c.is_ascii_alphanumeric() || "-_*".contains(c))
-    };
-    // The list of a workflow may be empty, or end with a comma.
-    if host.is_empty() || host.contains('.') && host.split('.').all(is_label) {
-        Ok(host)
-    } else {
-        Err(
-            "use a hostname such as www.example.com, or a wildcard such as *.preview.example.com, without a scheme or a path; separate several with commas",
-        )
+impl Gate {
+    /// Returns why the plan fails.
+    pub(super) fn failures(&self, findings: &Findings) -> Vec<String> {
+        let view = &findings.visitors.view;
+        let named = |hosts: BTreeSet<String>| (!hosts.is_empty()).then(|| listed(&Vec::from_iter(hosts)));
+        let (mut failures, mut unjudged) = (Vec::new(), BTreeSet::new());
+        for effect in self.effects.iter().copied() {
+            let (allowed, question) = match effect {
+                FailOn::Down | FailOn::Withdrawn => (&self.withdrawn, Question::Served),
+                FailOn::Public | FailOn::NewPublic => (&self.public, Question::Entry),
+            };
+            let changes = view.changes.iter().filter(|change| effect.applies_to(change));
+            let places = changes.flat_map(|change| unexcused(change, allowed));
+            failures.extend(named(places.collect()).map(|hosts| effect.failure(&hosts)));
+            let open = view.unjudged.iter().filter(|open| open.question == question);
+            unjudged.extend(open.map(|open| open.host.clone()).filter(|host| !allowed.covers(host, "/")));
+        }
+        failures.extend(
+            named(unjudged)
+                .map(|hosts| format!("--fail-on: the plan changes {hosts}, and cannot judge the result")),
+        );
+        if !self.effects.is_empty() {
+            let unread = if findings.touches_hosts { findings.visitors.unread.first() } else { None };
+            let gaps = unread.into_iter().chain(&findings.gaps);
+            failures.extend(gaps.map(|why| format!("--fail-on: the plan cannot judge all hosts: {why}")));
+        }
+        failures
+    }
+}
+
+/// Returns the entries that a list lacks to excuse a change.
+fn unexcused(change: &VisitorChange, allowed: &Allowed) -> Vec<String> {
+    let VisitorChange { host, paths, .. } = change;
+    // An outage is never meant while a manifest asks for the host.
+    if change.effect == Effect::Down && change.is_listed {
+        return vec![format!("{host}{}", change.path.as_deref().unwrap_or_default())];
+    }
+    let lacking = Vec::from_iter(paths.iter().filter(|path| !allowed.covers(host, path)));
+    let is_whole_host =
+        change.path.is_none() && (change.effect == Effect::Withdrawn || paths.iter().any(|path| path == "/"));
+    match lacking.as_slice() {
+        [_, ..] if is_whole_host => vec![host.clone()],
+        _ => lacking.iter().map(|path| format!("{host}{path}")).collect(),
     }
 }

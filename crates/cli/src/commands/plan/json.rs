@@ -43,7 +43,7 @@ pub(super) fn render(findings: &Findings) -> Value {
         "objects": findings.objects.iter().map(object).collect::<Vec<_>>(),
         "apart": findings.apart.iter().map(object).collect::<Vec<_>>(),
         "requests": findings.acts.iter().map(request).collect::<Vec<_>>(),
-        "notes": findings.notes,
+        "notes": Vec::from_iter(findings.frozen.iter().chain(&findings.notes)),
         "visitors": super::visitors::json(findings),
     });
     if !findings.phases.is_empty() {
@@ -61,7 +61,7 @@ fn object(object: &Finding) -> Value {
         value["pruned"] = json!(true);
     } else if let Some(location) = &object.location {
         value["file"] = json!(location.file);
-        value["line"] = json!(location.line);
+        value = with(value, "line", location.line_in_file().map(Value::from));
     }
     value["actions"] = object.actions.iter().map(|deed| action(deed, object)).collect();
     value =
@@ -69,6 +69,9 @@ fn object(object: &Finding) -> Value {
     value = with(value, "warnings", Some(object.risks.lines()).filter(|it| !it.is_empty()).map(Value::from));
     if let Some(blocker) = &object.blocker {
         value["held"] = json!({ "reason": blocker.reason, "message": shown(&blocker.message) });
+    }
+    if object.is_anyway {
+        value["withoutManifests"] = json!(true);
     }
     if let Some(message) = &object.paused {
         value["paused"] = json!({ "message": shown(message) });

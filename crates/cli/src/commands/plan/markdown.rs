@@ -39,6 +39,7 @@ pub(super) fn render(findings: &Findings, verbose: bool) -> String {
     ]);
     // It is what a reviewer must not miss, so it comes first and is never crowded out.
     sections.insert(0, (("Visitors", false), visitors::text(findings, style)));
+    sections.insert(0, (("Frozen", false), text::frozen(findings, style)));
     let mut out = format!("### kflare plan\n\n**{}.**\n", text::summary(findings));
     let mut left = BLOCK_BYTES_MAX;
     for ((heading, is_collapsed), body) in

@@ -1,27 +1,33 @@
 //! The `kflare plan` command: shows what the operator would change if the given manifests were applied or deleted.
 //!
 //! It reads the cluster (`preview::inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile
-//! logic on it (`dry_run`), groups the result by resource (`finding`) and by host (`visitors`), and prints it (`text`,
+//! logic on it with and without them (`dry_run`, `judge`), groups the result by resource (`finding`) and by host (`visitors`), and prints it (`text`,
 //! `json`, `markdown`). It sends no request that changes Kubernetes or Cloudflare.
 
 mod action;
+mod allowed;
 mod annotations;
 mod arguments;
 mod attribution;
+mod data_loss;
 mod difference;
 mod dry_run;
 mod exported;
 mod fields;
 mod finding;
+mod gaps;
 mod gate;
 mod json;
+mod judge;
 mod losses;
 mod markdown;
 mod notes;
 mod overlay;
+mod pauses;
 mod people;
 mod phase_table;
 mod phases;
+mod replay;
 mod risks;
 pub(crate) mod routing_inputs;
 mod settings;
@@ -40,17 +46,16 @@ use std::sync::Arc;
 use anyhow::Context;
 use jiff::Timestamp;
 use operator::cache::scope::EVERYWHERE;
-use operator::preview::{Scope, Visitors, World, preview};
+use operator::credentials::caller::CallerToken;
 use operator::telemetry::log;
 use operator::{Config, Transport};
 use plan::routing::source::gateway::objects::GATEWAY;
 use serde_json::Value;
 
 pub use self::arguments::{Output, PlanArguments};
-use self::dry_run::{DryRun, Planner};
+use self::dry_run::Planner;
 use self::finding::Findings;
 use self::overlay::{Intent, OverlayError};
-use self::routing_inputs::RoutingInputs;
 use self::settings::Settings;
 pub use self::simulated::{for_scenario, for_seed};
 use crate::cloudflare::TOKEN;
@@ -59,7 +64,6 @@ use crate::cluster;
 use crate::manifest::{self, Manifest};
 use crate::output::{Progress, ProgressHandle, Style, format, terminal};
 use crate::preview::inventory::Inventory;
-use crate::preview::routes::RoutingPlan;
 use crate::preview::routing_objects::{self, Live, Overlaid};
 
 /// The exit code when there are, or may be, changes and no resource is blocked.
@@ -79,11 +83,7 @@ pub(crate) fn execute(arguments: &PlanArguments, calls: &Arc<Calls>) -> anyhow::
     drop(progress);
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
-    let mut findings = findings?;
-    if arguments.fail_on_data_loss {
-        findings.refuse_data_loss();
-    }
-    findings.gate_failures = gate::failures(&findings.visitors, &arguments.fail_on, &arguments.allow_public);
+    let findings = findings?;
     let text = match arguments.output {
         Output::Text => {
             let colour = terminal::wants_colour(&io::stdout());
@@ -99,7 +99,7 @@ pub(crate) fn execute(arguments: &PlanArguments, calls: &Arc<Calls>) -> anyhow::
 }
 
 fn exit_code(findings: &Findings) -> ExitCode {
-    if findings.is_blocked() || findings.is_refused || !findings.gate_failures.is_empty() {
+    if findings.fails_for_a_blocker() || findings.is_refused || !findings.gate_failures.is_empty() {
         ExitCode::from(BLOCKED)
     } else if findings.is_at_rest() {
         ExitCode::SUCCESS
@@ -136,9 +136,18 @@ async fn planned_with(
     inventory: Option<&Inventory>,
     cloudflare: Transport,
 ) -> anyhow::Result<Findings> {
-    let is_about_routes =
-        routing_objects::is_asked_for(&manifests) || !arguments.url.is_empty() || arguments.prune;
-    let Settings { config, notes, has_deployment } =
+    // A gate must find out whether a Service or a deleted Namespace has routes, even if it knows of no tunnel.
+    let is_beneath_routes = |manifest: &Manifest| {
+        routing_objects::kind_of(manifest).is_some_and(|of| !of.is_optional)
+            || arguments.delete && manifest.object["kind"] == "Namespace"
+    };
+    let is_for_visitors =
+        !arguments.fail_on.is_empty() && !arguments.all && manifests.iter().any(is_beneath_routes);
+    let is_about_routes = routing_objects::is_asked_for(&manifests)
+        || !arguments.url.is_empty()
+        || arguments.prune
+        || is_for_visitors;
+    let Settings { config, notes, gaps, has_deployment } =
         Settings::read(arguments, inventory, is_about_routes).await?;
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
     let question = PlanRequest {
@@ -151,7 +160,7 @@ async fn planned_with(
         urls: &arguments.url,
         validates_rules: arguments.validate_rules,
         has_deployment,
-        is_for_visitors: false,
+        is_for_visitors,
     };
     let findings = find(question, inventory, cloudflare, &config, operator::clock::now()).await;
     let mut findings = findings.map_err(|error| match error {
@@ -160,6 +169,23 @@ async fn planned_with(
         error => anyhow::Error::new(error),
     })?;
     findings.notes.extend(notes);
+    findings.notes.extend(config.caller_token.as_ref().and_then(CallerToken::note));
+    if arguments.fail_on_data_loss {
+        findings.refuse_data_loss();
+    }
+    if let Some(inventory) = inventory
+        && !arguments.fail_on.is_empty()
+    {
+        if findings.touches_hosts {
+            findings.gaps.extend(gaps);
+        }
+        if !findings.foreign_routes.is_empty() {
+            let controllers = cluster::controller_names(&inventory.client, &inventory.server).await?;
+            findings.gaps.extend(findings.foreign_routes.of_other_operators(&controllers));
+        }
+        findings.is_gate = true;
+        findings.gate_failures = arguments.gate().failures(&findings);
+    }
     Ok(findings)
 }
 
@@ -211,7 +237,7 @@ struct PlanRequest<'q> {
     validates_rules: bool,
     /// Whether the settings are all those of the operator, so that a missing default tunnel is no missing flag.
     has_deployment: bool,
-    /// Whether it is only asked what visitors get, which depends on all routes.
+    /// Whether it is asked what visitors get, which depends on all routes.
     is_for_visitors: bool,
 }
 
@@ -223,52 +249,5 @@ async fn find(
     config: &Config,
     now: Timestamp,
 ) -> Result<Findings, OverlayError> {
-    let planner = Planner { inventory, cloudflare, config, now };
-    let inputs = RoutingInputs::read(&question, inventory, config).await?;
-    let lacks_routes = inputs.is_lacking;
-    let DryRun { mut found, ended, overlay, laid, config, concerned, has_hosts, unread } =
-        Box::pin(planner.run(&question, inputs)).await?;
-    let (mut visitors, facts) = (Visitors::default(), ended.facts.clone());
-    // Without a cluster, nothing says what is served now.
-    if inventory.is_some() && visitors::is_affected(&found, &overlay, laid.as_ref()) {
-        visitors = Box::pin(planner.visitors(&question, (ended, laid.as_ref(), &config), has_hosts)).await?;
-        // Otherwise the routes were read again.
-        visitors.unread.extend(if has_hosts { unread } else { Vec::new() });
-        if !question.all {
-            let inputs = (laid.as_ref(), &config);
-            Box::pin(planner.drop_unrelated_hosts(&mut visitors, inputs, &concerned, &found.acts)).await?;
-        }
-    }
-    found.reads += visitors.reads;
-    let routes = found.routes.take();
-    let mut findings = Findings { lacks_routes, visitors, ..Findings::of(found, &overlay) };
-    if let Some((laid, ingress)) =
-        laid.as_ref().zip(config.routing.as_ref()).filter(|_| !question.has_deployment)
-    {
-        let note = laid.omitted(ingress).filter(|_| question.all);
-        findings.omits_routes = note.is_some() || laid.affects_unnamed_tunnel(ingress);
-        findings.notes.extend(note);
-    }
-    let others = attribution::others(&findings, &concerned);
-    if !question.all && inventory.is_some() && !others.is_empty() {
-        let mut before = planner.unchanged(laid.as_ref()).await?;
-        let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut before.world) };
-        let found =
-            preview(planner.client(), planner.cloudflare, world, &Scope::Around(others.clone()), &config)
-                .await;
-        attribution::set_apart(&mut findings, &others, Findings::of(found, &before));
-    }
-    findings.note_doubts();
-    if let (Some(routes), Some(laid)) = (routes, laid) {
-        let (all, urls, named) = (question.all, question.urls.to_vec(), laid.named);
-        findings.add_routing_plan(RoutingPlan {
-            routes,
-            facts,
-            named,
-            all,
-            urls,
-            has_cluster: inventory.is_some(),
-        });
-    }
-    Ok(findings)
+    Box::pin(Planner { inventory, cloudflare, config, now, resumes: true }.find(question)).await
 }

@@ -19,8 +19,8 @@ const PEOPLE_SHOWN: usize = 25;
 const HOSTS_SHOWN: usize = 5;
 
 /// Returns one line for each person, and one about sessions.
-pub(super) fn lines(visitors: &Visitors, is_verbose: bool) -> Vec<(String, Tone)> {
-    let (people, mut lines) = (&visitors.view.people, Vec::new());
+pub(super) fn lines(people: &[PersonChange], visitors: &Visitors, is_verbose: bool) -> Vec<(String, Tone)> {
+    let mut lines = Vec::new();
     for (direction, sign, word, tone) in
         [(Direction::Removed, '-', "removed", Tone::Unsure), (Direction::Added, '+', "added", Tone::Good)]
     {

@@ -10,6 +10,8 @@ use super::action::Action;
 pub(super) struct Risks {
     pub(super) published: Option<String>,
     pub(super) expiring: Vec<String>,
+    /// Whether the resource's annotation does not confirm all of that.
+    pub(super) has_unconfirmed_expiry: bool,
     pub(super) bills: Vec<String>,
 }
 
@@ -35,9 +37,12 @@ impl Risks {
             risks
                 .bills
                 .extend(changes.filter_map(|change| (kind.hooks.messages.bills)(&resource.spec, change)));
-            risks.expiring.extend(
-                diffs.iter().flat_map(|diff| (kind.hooks.messages.expires)(diff.field, &diff.from, &diff.to)),
-            );
+            for diff in diffs {
+                let expires = |to: &Value| (kind.hooks.messages.expires)(diff.field, &diff.from, to);
+                risks.expiring.extend(expires(&diff.to));
+                risks.has_unconfirmed_expiry |=
+                    unconfirmed(resource, &diff.to).is_some_and(|rest| !expires(&rest).is_empty());
+            }
         }
         risks.bills.dedup();
         risks
@@ -48,4 +53,26 @@ impl Risks {
         let bills = self.bills.iter().map(|charges| format!("This costs money: {charges}."));
         self.published.iter().cloned().chain(expiring).chain(bills).collect()
     }
+}
+
+/// Returns the part of a new value that the resource does not confirm. Each item of a list counts by itself.
+fn unconfirmed(resource: &Resource, value: &Value) -> Option<Value> {
+    match value {
+        Value::Array(items) => {
+            Some(items.iter().filter(|item| !is_confirmed(resource, item)).cloned().collect())
+        }
+        _ if is_confirmed(resource, value) => None,
+        _ => Some(value.clone()),
+    }
+}
+
+/// Whether the resource confirms an age or a date in a value.
+fn is_confirmed(resource: &Resource, value: &Value) -> bool {
+    let text = match value {
+        Value::Object(fields) => return fields.values().any(|field| is_confirmed(resource, field)),
+        Value::Number(age) => age.to_string(),
+        Value::String(date) if !date.is_empty() => date.clone(),
+        _ => return false,
+    };
+    resource.confirms_expiry(&text) || resource.confirms_expiry(&format!("all:{text}"))
 }

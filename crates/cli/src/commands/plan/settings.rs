@@ -8,6 +8,7 @@ use operator::cache::scope::Scope;
 use plan::model::message::listed;
 
 use super::PlanArguments;
+use super::gaps::may_affect_hosts;
 use super::overlay::Overlay;
 use crate::cluster::{ClusterError, OperatorSettings, Search, Secrets};
 use crate::flags::controllers::Controller;
@@ -17,6 +18,8 @@ pub(super) struct Settings {
     pub(super) config: Box<Config>,
     /// They say which operator was found, and where the plan differs from it.
     pub(super) notes: Vec<String>,
+    /// Why they may differ from those of the operator that applies the manifests.
+    pub(super) gaps: Vec<String>,
     /// Whether the operator's Deployment was found, and its default tunnel is known.
     pub(super) has_deployment: bool,
 }
@@ -27,8 +30,9 @@ impl Settings {
         cluster: Option<&Inventory>,
         is_about_routes: bool,
     ) -> anyhow::Result<Self> {
-        let (namespace, overrides) = (arguments.operator_namespace.as_str(), &arguments.overrides);
-        let search = Search::Nearest(overrides.has("operator_namespace").then_some(namespace));
+        let overrides = &arguments.overrides;
+        let namespace = overrides.has("operator_namespace").then_some(arguments.operator_namespace.as_str());
+        let search = Search::Nearest(namespace);
         let found = match cluster {
             None => OperatorSettings::of_flags(namespace, overrides, "")?,
             Some(it) => {
@@ -36,7 +40,9 @@ impl Settings {
                 {
                     // A plan is still useful beside several operators, or beside one of another version.
                     Err(error) if !error.is::<ClusterError>() => {
-                        OperatorSettings::of_flags(namespace, overrides, &format!("{error:#}"))?
+                        let of_flags =
+                            OperatorSettings::of_flags(namespace, overrides, &format!("{error:#}"))?;
+                        OperatorSettings { is_elsewhere: true, ..of_flags }
                     }
                     found => found?,
                 }
@@ -45,8 +51,10 @@ impl Settings {
         let has_deployment = found.deployment.is_some() && found.unread_tunnel.is_none();
         let routing =
             found.flags.ingress.dry_run_config(&found.namespace, is_about_routes && !has_deployment)?;
-        let mut notes =
-            Vec::from_iter(cluster.map(|_| found.summary.replace("--namespace", "--operator-namespace")));
+        let mut notes = match cluster {
+            Some(_) => vec![found.summary.replace("--namespace", "--operator-namespace")],
+            None => Vec::from_iter(found.variables_note.clone()),
+        };
         notes.extend(
             found
                 .problems
@@ -63,6 +71,12 @@ impl Settings {
         notes.extend(lacked.filter_map(|it| it.to_possible_value()).map(|it| {
             format!("its --controllers lack {}, so it does not make those changes", it.get_name())
         }));
+        let mut gaps = Vec::from_iter(
+            found.unread.iter().map(|why| format!("it lacks settings of the operator: {why}")),
+        );
+        if found.is_elsewhere {
+            gaps.extend(notes.first().cloned());
+        }
         let mut config = Box::new(found.config(routing));
         // Users preview the end of observing this way, and the operator's log sends them here for its writes.
         if config.settings.observes_only && !arguments.scope.observe_only {
@@ -71,7 +85,7 @@ impl Settings {
                 "it only observes, so the plan shows what it would do without --observe-only".to_owned(),
             );
         }
-        Ok(Self { config, notes, has_deployment })
+        Ok(Self { config, notes, gaps, has_deployment })
     }
 }
 
@@ -90,15 +104,22 @@ pub(super) fn covering(config: &Config, overlay: &mut Overlay) -> Box<Config> {
         .iter()
         .flat_map(|it| it.named.keys())
         .filter(|it| !config.scope.has_namespace(&it.namespace));
+    let mut edited_routes = overlay.traffic.iter().flat_map(|laid| &laid.edited);
+    let is_host_edited = edited_routes.any(|route| !config.scope.has_namespace(&route.namespace))
+        || resources.clone().any(|member| overlay.edited.contains(&member) && may_affect_hosts(&member));
     let outside =
         Vec::from_iter(resources.chain(routes.map(plan::RouteKey::member)).map(|id| id.to_string()));
     if !outside.is_empty() {
         config.scope = Scope::default();
         Arc::make_mut(&mut config.settings).secret_namespaces.clear();
-        overlay.notes.push(format!(
+        let note = format!(
             "the operator does not watch {}, so the plan assumes one that watches everything; select another with --operator-namespace and --leader-election-id",
             listed(&outside)
-        ));
+        );
+        if is_host_edited {
+            overlay.gaps.push(note.clone());
+        }
+        overlay.notes.push(note);
     }
     config
 }

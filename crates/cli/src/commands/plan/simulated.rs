@@ -14,9 +14,11 @@ use operator::{Config, Transport};
 use plan::MemberId;
 use plan::model::Settings;
 
+use super::dry_run::Planner;
 use super::finding::Findings;
 use super::overlay::{Intent, Layer};
-use super::{PlanRequest, find, inventory, text};
+use super::pauses::Pauses;
+use super::{PlanRequest, inventory, text};
 use crate::manifest;
 use crate::output::{ProgressHandle, Style};
 use crate::preview::inventory::Inventory;
@@ -42,9 +44,12 @@ async fn within(
         .with_context(|| format!("cannot plan resources of kind {}", object.resource.kind))?;
     let member = MemberId::new(kind, Key::new(object.namespace.clone(), object.name.clone()));
     let scope = Scope::Around([member].into());
-    let before = std::mem::take(&mut overlay.world);
+    let mut before = std::mem::take(&mut overlay.world);
+    let pauses = Pauses::lift(&mut before);
     let preview = preview(Some(inventory.client.clone()), cloudflare, before, &scope, &config).await;
-    Ok(text::changes(&Findings::of(preview, &overlay), Style::default()))
+    let mut findings = Findings::of(preview, &overlay);
+    pauses.mark(&mut findings);
+    Ok(text::changes(&findings, Style::default()))
 }
 
 /// Returns the visitors' view of the plan for a seed's last edit.
@@ -69,6 +74,9 @@ pub fn for_seed<'a>(world: &'a World, edit: &'a Edit) -> LocalBoxFuture<'a, anyh
             has_deployment: true,
             is_for_visitors: false,
         };
-        Ok(Box::pin(find(question, Some(&inventory), cloudflare, &config, world.clock.now())).await?.visitors)
+        // The seed compares the view with the edge, where nothing is resumed.
+        let (inventory, now) = (Some(&inventory), world.clock.now());
+        let planner = Planner { inventory, cloudflare, config: &config, now, resumes: false };
+        Ok(Box::pin(planner.find(question)).await?.visitors)
     })
 }

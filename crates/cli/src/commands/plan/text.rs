@@ -39,7 +39,8 @@ pub(super) fn request_counts(findings: &Findings) -> String {
 
 /// Renders the changes, blocked resources, notes and summary, without the request counts.
 pub(super) fn changes(findings: &Findings, style: Style) -> String {
-    let mut out: String = entries(findings, style).map(|(_, entry)| entry).collect();
+    let mut out = frozen(findings, style);
+    out.extend(entries(findings, style).map(|(_, entry)| entry));
     if !out.is_empty() {
         out.push('\n');
     }
@@ -77,6 +78,11 @@ pub(super) fn entries(findings: &Findings, style: Style) -> impl Iterator<Item =
         }
     }
     entries.into_iter().flatten().map(|(object, heading, details)| (object, format!("{heading}\n{details}")))
+}
+
+pub(super) fn frozen(findings: &Findings, style: Style) -> String {
+    let lines = findings.frozen.iter().map(|line| format!("{}.\n", paint(Tone::Bad, &harmless(line), style)));
+    lines.collect()
 }
 
 pub(super) fn rule_order(findings: &Findings, style: Style) -> String {
@@ -124,6 +130,9 @@ fn heading(object: &Finding, style: Style) -> String {
     let mut out = format!("{} {}", paint(tone, &sign.to_string(), style), paint(Tone::Strong, &title, style));
     if let Some(location) = &object.location {
         let _ = write!(out, "  {}", paint(Tone::Faint, &location.short(), style));
+    }
+    if object.is_anyway {
+        let _ = write!(out, "  ({})", routes::ANYWAY);
     }
     out
 }
@@ -318,7 +327,7 @@ pub(super) fn summary(findings: &Findings) -> String {
     match findings.served.as_ref().map_or(0, |served| served.routes.opened.len()) {
         0 => {}
         _ if is_counted => {}
-        count if findings.visitors.reads > 0 && findings.visitors.unread.is_empty() => {
+        count if findings.visitors.has_read && findings.visitors.unread.is_empty() => {
             let _ = write!(text, "; cloudflared stops checking the login of {}", number(count, "path"));
         }
         1 => text.push_str("; 1 path becomes public"),

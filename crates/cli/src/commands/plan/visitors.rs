@@ -6,13 +6,14 @@ use std::fmt::Write as _;
 use operator::preview::{Preview, Visitors};
 use plan::model::{MemberId, Request, listed};
 use plan::predict::shown;
-use plan::trace::{Effect, Question, Unjudged, VisitorChange, is_read};
+use plan::trace::{Effect, Question, Unjudged, VisitorChange, VisitorsView, is_read};
 use serde_json::{Value, json};
 
 use super::finding::Findings;
 use super::overlay::Overlay;
 use super::people;
 use crate::output::{Style, Tone, harmless};
+use crate::preview::routes::ANYWAY;
 use crate::preview::routing_objects::Overlaid;
 
 /// The hosts that are named for one cause. An edit of a tunnel can have thousands, which `--verbose` and JSON list.
@@ -26,17 +27,10 @@ const FIRST_EFFECTS: [Effect; 4] = [Effect::Down, Effect::Public, Effect::Admits
 
 /// Whether a dry run has changed an object of a kind that a trace reads.
 pub(super) fn is_affected(preview: &Preview, overlay: &Overlay, laid: Option<&Overlaid>) -> bool {
-    let is_edited = |member: &&MemberId| {
-        let (before, after) =
-            (overlay.before.get(member), preview.objects.get(member).and_then(Option::as_ref));
-        before.map(|resource| &resource.spec) != after.map(|resource| &resource.spec)
-    };
     let writes = preview.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
     let written = writes.flat_map(|act| &act.parts).map(|part| &part.member);
     // The members without a kind are those of routing.
-    written
-        .chain(overlay.named.keys().filter(is_edited))
-        .any(|member| kinds::kind(member.kind).is_none_or(is_read))
+    written.chain(&overlay.edited).any(|member| kinds::kind(member.kind).is_none_or(is_read))
         || laid.is_some_and(Overlaid::has_changes)
 }
 
@@ -83,18 +77,42 @@ fn question(Unjudged { question, host, message }: &Unjudged) -> String {
     }
 }
 
-/// Renders one entry for each effect and cause, then the people, what the view cannot judge, and why the gate fails.
+/// Renders what the manifests change, what the view cannot judge, why the gate fails, and what changes either way.
 pub(super) fn text(findings: &Findings, style: Style) -> String {
-    let Visitors { view, unread, skipped, .. } = &findings.visitors;
+    let Visitors { view, anyway, unread, skipped, .. } = &findings.visitors;
+    let mut all = lines(view, &findings.visitors, style);
+    let rules = Vec::from_iter(unjudged_rules(findings).into_iter().map(MemberId::to_string));
+    if !rules.is_empty() {
+        all.push((
+            format!("? this view cannot judge WAF and redirect rules: {}", listed(&rules)),
+            Tone::Plain,
+        ));
+    }
+    all.extend(unread.iter().map(|why| (format!("? this view is incomplete: {why}"), Tone::Plain)));
+    all.extend(skipped.iter().map(|skipped| (format!("  {skipped}"), Tone::Plain)));
+    all.extend(findings.gate_failures.iter().map(|failure| (format!("- {failure}"), Tone::Bad)));
+    let either_way = lines(anyway, &findings.visitors, style);
+    if !either_way.is_empty() {
+        all.push((format!("  ({ANYWAY})"), Tone::Faint));
+        all.extend(either_way.into_iter().map(|(line, _)| (format!("    {line}"), Tone::Faint)));
+    }
+    all.iter().map(|(line, tone)| tone.paint(&harmless(&shown(line)), style.colour) + "\n").collect()
+}
+
+/// Returns one entry for each effect and cause, then the people, and the hosts that cannot be judged.
+fn lines(view: &VisitorsView, visitors: &Visitors, style: Style) -> Vec<(String, Tone)> {
     let count = |all: usize| if style.verbose { all } else { all.min(HOSTS_SHOWN) };
+    let host_list = |hosts: &[String]| match hosts.split_at(count(hosts.len())) {
+        ([], _) => "no host".to_owned(),
+        (named, []) => named.join(", "),
+        (named, rest) => format!("{} and {} more", named.join(", "), rest.len()),
+    };
     let mut groups: BTreeMap<(Effect, &str), Vec<&VisitorChange>> = BTreeMap::new();
     for change in &view.changes {
         groups.entry((change.effect, &change.message)).or_default().push(change);
     }
-    let mut out = String::new();
-    let mut add = |line: String, tone: Tone| {
-        _ = writeln!(out, "{}", tone.paint(&harmless(&shown(&line)), style.colour))
-    };
+    let mut lines = Vec::new();
+    let mut add = |line: String, tone: Tone| lines.push((line, tone));
     for ((effect, message), changes) in groups {
         let (Words { sign, of_one, tone, .. }, (named, rest)) =
             (words(effect), changes.split_at(count(changes.len())));
@@ -106,30 +124,22 @@ pub(super) fn text(findings: &Findings, style: Style) -> String {
         }
         add(format!("      {message}"), Tone::Plain);
     }
-    for (line, tone) in people::lines(&findings.visitors, style.verbose) {
+    if !view.retained.is_empty() {
+        let verb = if view.retained.len() == 1 { "stays" } else { "stay" };
+        add(format!("  {} {verb} published without a manifest", host_list(&view.retained)), Tone::Faint);
+    }
+    for (line, tone) in people::lines(&view.people, visitors, style.verbose) {
         add(line, tone);
     }
     for (policy, hosts) in &view.protected {
-        let hosts = match hosts.split_at(count(hosts.len())) {
-            ([], _) => "no host".to_owned(),
-            (named, []) => named.join(", "),
-            (named, rest) => format!("{} and {} more", named.join(", "), rest.len()),
-        };
-        add(format!("  {policy} changes, and protects {hosts}"), Tone::Faint);
+        add(format!("  {policy} changes, and protects {}", host_list(hosts)), Tone::Faint);
     }
     let (named, rest) = view.unjudged.split_at(count(view.unjudged.len()));
     named.iter().for_each(|host| add(format!("? {}", question(host)), Tone::Plain));
     if !rest.is_empty() {
         add(format!("? and {} more (--verbose lists them)", rest.len()), Tone::Plain);
     }
-    let rules = Vec::from_iter(unjudged_rules(findings).into_iter().map(MemberId::to_string));
-    if !rules.is_empty() {
-        add(format!("? this view cannot judge WAF and redirect rules: {}", listed(&rules)), Tone::Plain);
-    }
-    unread.iter().for_each(|why| add(format!("? this view is incomplete: {why}"), Tone::Plain));
-    skipped.iter().for_each(|skipped| add(format!("  {skipped}"), Tone::Plain));
-    findings.gate_failures.iter().for_each(|failure| add(format!("- {failure}"), Tone::Bad));
-    out
+    lines
 }
 
 /// The part of the summary line. It contains no text from users.
@@ -151,13 +161,24 @@ pub(super) fn summary(findings: &Findings) -> String {
 }
 
 pub(super) fn json(findings: &Findings) -> Value {
-    let Visitors { view, unread, .. } = &findings.visitors;
-    let changes = view
-        .changes
-        .iter()
-        .map(|change| VisitorChange { message: shown(&change.message).into(), ..change.clone() });
-    let (changes, others): (Vec<_>, Vec<_>) =
-        changes.partition(|change| FIRST_EFFECTS.contains(&change.effect));
+    let Visitors { view, anyway, unread, .. } = &findings.visitors;
+    let (mut changes, mut others, mut people) = (Vec::new(), Vec::new(), Vec::new());
+    for (view, is_anyway) in [(view, false), (anyway, true)] {
+        let marked = |mut value: Value| {
+            if is_anyway {
+                value["withoutManifests"] = json!(true);
+            }
+            value
+        };
+        for change in &view.changes {
+            let list = if FIRST_EFFECTS.contains(&change.effect) { &mut changes } else { &mut others };
+            list.push(marked(json!(VisitorChange {
+                message: shown(&change.message).into(),
+                ..change.clone()
+            })));
+        }
+        people.extend(view.people.iter().map(people::json).map(marked));
+    }
     let policy = |(member, hosts): &(MemberId, Vec<String>)| {
         let mut policy = super::json::name(member);
         policy["hosts"] = json!(hosts);
@@ -166,9 +187,9 @@ pub(super) fn json(findings: &Findings) -> Value {
     json!({
         "changes": changes,
         "otherChanges": others,
-        "people": Vec::from_iter(view.people.iter().map(people::json)),
-        "sessionSeconds": people::longest_session(&view.people).map(|session| session.as_secs()),
-        "policies": Vec::from_iter(view.protected.iter().map(policy)),
+        "people": people,
+        "sessionSeconds": people::longest_session(&view.people).max(people::longest_session(&anyway.people)).map(|session| session.as_secs()),
+        "policies": Vec::from_iter(view.protected.iter().chain(&anyway.protected).map(policy)),
         "unjudgedHosts": view.unjudged,
         "unjudgedRules": Vec::from_iter(unjudged_rules(findings).into_iter().map(super::json::name)),
         "unread": unread,

@@ -1,6 +1,7 @@
 //! The routing part of a plan: selects the tunnels, rules, URLs and Events to show, and decides whether a route is
 //! blocked. The `text` and `json` submodules render it.
 
+mod baseline;
 pub(crate) mod json;
 pub(crate) mod text;
 mod urls;
@@ -14,11 +15,12 @@ use plan::routing::model::{Exposed, Notice, UNAVAILABLE};
 use plan::routing::source::ingress::INGRESS;
 use serde_json::Value;
 
+pub(crate) use self::baseline::{ANYWAY, Anyway};
 use super::counts::Counts;
 use crate::manifest::Location;
 
 /// The dry-run result for routes, and the selection of it to show.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct RoutingPlan {
     pub(crate) routes: Routes,
     /// What the trace of a URL knows.
@@ -31,6 +33,8 @@ pub(crate) struct RoutingPlan {
     pub(crate) urls: Vec<String>,
     /// Whether a cluster was read, so that all routes are known.
     pub(crate) has_cluster: bool,
+    /// What happens without the manifests too.
+    pub(crate) anyway: Anyway,
 }
 
 /// The result of comparing a desired rule with the tunnel's current rules.
@@ -102,8 +106,18 @@ impl RoutingPlan {
 
     /// Whether a selected route is blocked, a tunnel's rules are invalid, or Cloudflare could not be read.
     pub(crate) fn is_blocked(&self) -> bool {
-        let is_refused = self.tunnels().any(|tunnel| refusal(tunnel).is_some());
-        self.held() > 0 || is_refused || !self.unread().is_empty()
+        self.held() > 0 || self.has_failure()
+    }
+
+    /// Whether a tunnel's rules are invalid, or Cloudflare could not be read.
+    pub(crate) fn has_failure(&self) -> bool {
+        self.tunnels().any(|tunnel| refusal(tunnel).is_some()) || !self.unread().is_empty()
+    }
+
+    /// Whether a selected route is blocked in a way that it is not without the manifests.
+    pub(crate) fn has_new_blocker(&self) -> bool {
+        self.told()
+            .any(|(key, told)| told.iter().any(Notice::blocks_sync) && !self.anyway.routes.contains(key))
     }
 
     /// The errors from reading tunnels and zones in Cloudflare.

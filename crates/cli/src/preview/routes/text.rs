@@ -7,6 +7,7 @@ use plan::dns::{HostOutcome, HostPlan, RecordWrite};
 use plan::model::request::is_placeholder_id;
 use plan::predict::{shown, shown_value};
 use plan::routing::index::preview::{LiveState, TunnelRoutes};
+use plan::routing::model::Notice;
 use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::Source;
@@ -14,7 +15,7 @@ use plan::trace::{Entry, LoginAt};
 use serde_json::Value;
 
 use super::urls::{NumberedRule, Served, UrlMatch};
-use super::{Difference, RoutingPlan, differences, is_reordered, label, refusal, service_in};
+use super::{ANYWAY, Difference, RoutingPlan, differences, is_reordered, label, refusal, service_in};
 use crate::output::{Cell, Style, TableStyle, Tone, harmless, is_in_context, lines};
 
 /// Indentation of table rows.
@@ -69,6 +70,10 @@ fn sign(sign: &str, tone: Tone) -> Cell {
     Cell::new(sign, tone)
 }
 
+fn marked(text: String, is_anyway: bool) -> String {
+    if is_anyway { format!("{text} ({ANYWAY})") } else { text }
+}
+
 /// Says where a rule comes from.
 fn source(rule: &plan::routing::tunnel::rules::Rule, tunnel: &TunnelRoutes) -> String {
     match &rule.source {
@@ -114,6 +119,8 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
             None => rule.service.clone(),
         };
         let (host, path) = (rule.host.as_deref().unwrap_or("*"), rule.path.as_deref().unwrap_or(""));
+        let service =
+            marked(service, differences[index] == Difference::New && served.anyway.has_rules_of(host));
         [sign, (index + 1).to_string().into(), host.into(), path.into(), from.into(), service.into()]
     };
     let shows_all = style.verbose || is_reordered(tunnel) || !tunnel.rerouted.is_empty();
@@ -132,6 +139,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
         } else {
             service
         };
+        let service = marked(service, served.anyway.has_rules_of(&host));
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }
     let route = if served.has_gateways() { "OWNER" } else { "INGRESS" };
@@ -153,7 +161,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
 fn records(out: &mut String, served: &RoutingPlan, style: Style) {
     let mut rows: Vec<[Cell; 5]> = Vec::new();
     for (zone, hosts) in &served.routes.zones {
-        zone_rows(&mut rows, zone, hosts, style);
+        zone_rows(&mut rows, served, zone, hosts, style);
     }
     let unasked = served.tunnels().filter(|tunnel| tunnel.live == LiveState::Unasked && !tunnel.is_others);
     for host in unasked.flat_map(TunnelRoutes::hosts) {
@@ -170,10 +178,12 @@ fn records(out: &mut String, served: &RoutingPlan, style: Style) {
     }
 }
 
-fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: Style) {
+fn zone_rows(rows: &mut Vec<[Cell; 5]>, served: &RoutingPlan, zone: &str, hosts: &[HostPlan], style: Style) {
     for host in hosts {
         let cells = |sign, name: &str, kind: &str, what: &str| {
-            [sign, shown(name).into_owned().into(), kind.into(), zone.into(), shown(what).into_owned().into()]
+            let is_anyway = !host.writes.is_empty() && served.anyway.records.contains(&host.host);
+            let what = marked(shown(what).into_owned(), is_anyway);
+            [sign, shown(name).into_owned().into(), kind.into(), zone.into(), what.into()]
         };
         let is_unchanged = matches!(
             host.outcome,
@@ -272,7 +282,8 @@ fn login_words(login: Option<&LoginAt>, is_protected: bool) -> String {
 fn told(out: &mut String, served: &RoutingPlan, style: Style) {
     for (key, told) in served.told() {
         let location = served.named.get(key).map(|location| format!("  {}", location.short()));
-        title(out, &format!("{}{}", key.member(), location.unwrap_or_default()), style);
+        let is_anyway = told.iter().any(Notice::blocks_sync) && served.anyway.routes.contains(key);
+        title(out, &marked(format!("{}{}", key.member(), location.unwrap_or_default()), is_anyway), style);
         for notice in told {
             let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };
             let text = format!("{sign} {}: {}", notice.reason().name(), harmless(&notice.to_string()));

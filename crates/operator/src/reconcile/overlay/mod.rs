@@ -4,6 +4,7 @@
 //! from the overlay or adjusted by it, so they show Cloudflare and Kubernetes as if the writes had been applied. The
 //! overlay has no API client and cannot send requests.
 
+mod destinations;
 mod neighbours;
 mod phases;
 mod predicted;
@@ -26,6 +27,7 @@ use plan::ownership::issued_secret::namespace_owner;
 use plan::predict::{self, KNOWN_AFTER_APPLY};
 use serde_json::{Value, json};
 
+use self::destinations::Destinations;
 use self::neighbours::Neighbours;
 pub use self::phases::PhaseOrder;
 pub(crate) use self::predicted::PredictedState;
@@ -74,6 +76,7 @@ struct Inner {
     settled: usize,
     predicted: PredictedState,
     neighbours: Neighbours,
+    destinations: Destinations,
 }
 
 /// The simulated content of a Secret that kflare manages for a resource.
@@ -163,6 +166,7 @@ impl Overlay {
         if let (ReadTarget::List, ReadResponse::Many { items, .. }) = (read.what, &answer) {
             self.lock().neighbours.lists.insert(place.clone(), items.clone());
         }
+        self.lock().destinations.note_response(&place, &answer);
         self.corrected_at(&place, read, answer)
     }
 
@@ -207,6 +211,9 @@ impl Overlay {
         }
         let outcome = predict::predict(act, snapshot);
         let mut inner = self.lock();
+        if let Some(error) = inner.destination_error(snapshot, act, &outcome) {
+            return Outcome::Refused(error);
+        }
         inner.note_losses(snapshot, act);
         inner.note_settings(snapshot, act);
         inner.acts.push((snapshot.unit.clone(), plan::model::secret_content::shown_act(snapshot, act)));
@@ -385,6 +392,7 @@ impl Inner {
         if matches!(part.write, Write::Create(_)) {
             self.note_create(member, id, result);
         }
+        self.destinations.note(&place(member), result);
         let known = self.objects.entry(place(member)).or_default().entry(id.to_owned()).or_default();
         match (&part.write, known) {
             (Write::Delete(_) | Write::Displace(..), known) => *known = None,

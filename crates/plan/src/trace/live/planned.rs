@@ -51,11 +51,15 @@ impl Live {
                 }
             }
         }
-        for (source, tunnel) in &after.tunnels {
-            let had_cloudflared =
-                before.tunnels.get(source).is_some_and(|earlier| earlier.asks_for_cloudflared);
-            if had_cloudflared
-                && !(tunnel.asks_for_cloudflared || tunnel.has_routes)
+        for (source, earlier) in &before.tunnels {
+            let later = after.tunnels.get(source);
+            let tunnel = later.unwrap_or(earlier);
+            // The cloudflared of a deleted Tunnel goes with it, also if its tunnel is retained.
+            let is_taken_over = || after.tunnels.values().any(|other| other.id == tunnel.id);
+            let keeps_cloudflared =
+                later.map_or_else(is_taken_over, |later| later.asks_for_cloudflared || later.has_routes);
+            if earlier.asks_for_cloudflared
+                && !keeps_cloudflared
                 && let Some(actual) = tunnel.id.as_ref().and_then(|id| self.tunnels.get_mut(id))
             {
                 actual.status = TunnelStatus::Stopped;

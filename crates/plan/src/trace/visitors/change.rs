@@ -53,6 +53,20 @@ pub struct VisitorChange {
     /// The route, record or custom domain that serves it afterwards.
     #[serde(skip)]
     pub server: Option<MemberId>,
+    /// The paths that have the change, each with everything below it. One that ends in `*` stands for all that start like it.
+    #[serde(skip)]
+    pub paths: Vec<String>,
+    /// Whether a manifest asks for the host afterwards.
+    #[serde(skip)]
+    pub is_listed: bool,
+}
+
+impl VisitorChange {
+    /// What tells it from the other changes of a view.
+    #[must_use]
+    pub fn key(&self) -> (Effect, &str, &[String]) {
+        (self.effect, &self.host, &self.paths)
+    }
 }
 
 /// What is not known about a host after an edit.
@@ -129,4 +143,6 @@ pub struct VisitorsView {
     pub people: Vec<PersonChange>,
     /// Each edited policy or group, with the hosts that it protects.
     pub protected: Vec<(MemberId, Vec<String>)>,
+    /// The hosts that lose their last manifest, and stay as they are.
+    pub retained: Vec<String>,
 }

@@ -1,5 +1,6 @@
 //! Says what an edit changes for visitors, by following each host before and after it.
 
+mod baseline;
 mod change;
 mod effects;
 mod mentions;
@@ -11,14 +12,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::hooks::access_application::split;
 
+pub use self::baseline::split_by_cause;
 pub use self::change::{Direction, Effect, PersonChange, Question, Unjudged, VisitorChange, VisitorsView};
 use self::effects::{Difference, OfHost, differences};
 use self::renames::FormerHosts;
 pub use self::visit::Moment;
 pub(super) use self::visit::UNNAMED;
-use self::visit::{Gets, Place, Visits};
-use super::address;
+use self::visit::{Gets, Place, Visit, Visits};
 use super::live::planned::{Resolution, lost_domain};
+use super::services::Service;
+use super::{address, worker};
 use crate::dns::host::matches_pattern;
 use crate::model::MemberId;
 use crate::routing::index::TunnelSource;
@@ -67,10 +70,17 @@ impl<'e> Edit<'e> {
         let (old, new, of_host) =
             (Visits::new(self.before, host), Visits::new(self.after, host), self.of_host(host));
         let (mut changes, mut noticed) = (Vec::new(), BTreeSet::new());
-        let mut failing = 0;
+        let (mut failing, mut is_retained) = (0, false);
         let places = &old.places() | &new.places();
         for place in &places {
-            let (Some(was), Some(will)) = (old.at(place), new.at(place)) else { continue };
+            let (Some(was), Some(mut will)) = (old.at(place), new.at(place)) else { continue };
+            let has_lost_worker = will.gets == Gets::Answer && was.server.is_worker && !will.server.is_worker;
+            if (will.gets == Gets::Unknown || has_lost_worker) && self.keeps_its_way(host, place, &was) {
+                (will.gets, will.server.is_worker) = (Gets::Answer, was.server.is_worker);
+            }
+            is_retained |= of_host.is_dropped
+                && [was.gets, will.gets] == [Gets::Answer; 2]
+                && was.server.is_wildcard == will.server.is_wildcard;
             let is_moved_in = was.server.object != will.server.object
                 && former_hosts.was_private(host, place, &will.server);
             let differences = differences(&was, &will, &of_host, is_moved_in);
@@ -91,34 +101,66 @@ impl<'e> Edit<'e> {
                 if effect == Effect::Withdrawn && self.before.facts.is_site_address(host) {
                     continue;
                 }
-                let mut former_host = None;
-                if effect == Effect::NewPublic
-                    && let Some(route) = &will.server.object
-                    && let Some(former) = match self.after.facts.site_at(host) {
-                        Some((site, _)) => former_hosts.of_site(site),
-                        None => former_hosts.with_login(host, place, &will.server),
-                    }
-                {
+                let former_host = match effect {
+                    Effect::NewPublic => self.former_host(host, place, &will, former_hosts),
+                    _ => None,
+                };
+                if let Some((former, route)) = former_host.as_ref().zip(will.server.object.as_ref()) {
                     message = format!("{route} had a login at {former}, but here, {message}");
-                    former_host = Some(former.to_owned());
                 }
-                let (host, entry_before, entry_after) = (host.to_owned(), was.entry, will.entry);
-                changes.push((
-                    place,
-                    VisitorChange {
-                        effect,
-                        host,
-                        path: None,
-                        entry_before,
-                        entry_after,
-                        message,
-                        former_host,
-                        server: will.server.object.clone(),
-                    },
-                ));
+                let change = VisitorChange {
+                    effect,
+                    host: host.to_owned(),
+                    path: None,
+                    entry_before: was.entry,
+                    entry_after: will.entry,
+                    message,
+                    former_host,
+                    server: will.server.object.clone(),
+                    paths: vec![place.pattern()],
+                    is_listed: self.after.lists(host),
+                };
+                changes.push((place, change));
             }
         }
+        if is_retained && changes.is_empty() {
+            view.retained.push(host.to_owned());
+        }
         view.changes.extend(with_paths(changes, &noticed, failing));
+    }
+
+    /// Returns the host at which the route or the site of a request had a login.
+    fn former_host(
+        self,
+        host: &'e str,
+        place: &Place,
+        will: &Visit,
+        former_hosts: &mut FormerHosts<'e>,
+    ) -> Option<String> {
+        will.server.object.as_ref()?;
+        let former = match self.after.facts.site_at(host) {
+            Some((site, _)) => former_hosts.of_site(site),
+            None => former_hosts.with_login(host, place, &will.server),
+        };
+        former.map(str::to_owned)
+    }
+
+    /// Whether Cloudflare still has all that a request's earlier manifests asked for, and its Service stays. That is so if kflare
+    /// keeps the objects of deleted resources.
+    fn keeps_its_way(self, host: &'e str, place: &Place, was: &Visit) -> bool {
+        let is_deleted = |service| matches!(self.after.facts.backends.service(service), Service::Missing);
+        // A trace knows the routes of Workers only from their manifests.
+        let mut worker_routes =
+            worker::routes(self.before.facts, host).into_iter().flat_map(|route| &route.link.object);
+        if was.gets != Gets::Answer
+            || worker_routes.any(|route| self.written.contains(route))
+            || was.server.service.as_ref().is_some_and(is_deleted)
+            || !self.before.live.has_same_record(self.after.live, host)
+        {
+            return false;
+        }
+        let with_old_manifests = Moment { facts: self.before.facts, live: self.after.live };
+        Visits::new(with_old_manifests, host).at(place).is_some_and(|visit| visit.gets == Gets::Answer)
     }
 
     fn of_host(self, host: &str) -> OfHost<'e> {
@@ -190,8 +232,11 @@ fn with_paths(
         if group.len() == noticed.len()
             && (failing == 0 || [Effect::Down, Effect::Withdrawn].contains(&effect))
         {
+            let paths = BTreeSet::from_iter(group.iter().map(|(place, _)| place.pattern()));
             // The gate needs the most open one.
-            all.extend(group.into_iter().map(|(_, change)| change).min_by_key(|change| change.entry_after));
+            let most_open =
+                group.into_iter().map(|(_, change)| change).min_by_key(|change| change.entry_after);
+            all.extend(most_open.map(|change| VisitorChange { paths: Vec::from_iter(paths), ..change }));
             continue;
         }
         let places = BTreeSet::from_iter(group.iter().map(|(place, _)| *place));

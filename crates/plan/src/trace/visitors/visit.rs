@@ -50,6 +50,15 @@ pub(super) struct Place {
 }
 
 impl Place {
+    /// Its start, as a user would write it.
+    pub(super) fn pattern(&self) -> String {
+        match self.start.strip_suffix(UNNAMED) {
+            Some(start) if start.ends_with('/') => start.to_owned(),
+            Some(start) => format!("{start}*"),
+            None => self.start.clone(),
+        }
+    }
+
     /// The path of one of its requests.
     fn sample(&self) -> String {
         if self.is_exact || self.start.ends_with(UNNAMED) {

@@ -10,6 +10,7 @@ use plan::predict::placeholder_id;
 use serde_json::{Value, json};
 
 use super::{Intent, Layer, OverlayError, is};
+use crate::cluster::ClusterError;
 use crate::manifest::Manifest;
 use crate::preview::routing_objects::key_of;
 
@@ -62,7 +63,17 @@ impl Layer<'_> {
     ) -> Result<(), OverlayError> {
         let key = key_of(manifest);
         let live = match self.cluster {
-            Some(cluster) => cluster.input(source, &key).await?,
+            Some(cluster) => match cluster.input(source, &key).await {
+                // Its hashes depend on its UID. Without that, the dry run must treat it like any forbidden Secret.
+                Err(ClusterError::ReadOnlyForbidden { .. }) if source == Source::Secret => {
+                    match intent {
+                        Intent::Apply => drop(self.applied(source, manifest, None)),
+                        Intent::Delete => self.overlay.world.secrets.insert(key, Value::Null),
+                    }
+                    return Ok(());
+                }
+                live => live?,
+            },
             None => None,
         };
         let stored = match intent {

@@ -22,12 +22,12 @@ use plan::routing::model::config::RoutingConfig;
 use serde_json::{Value, json};
 
 pub(super) use self::error::OverlayError;
-use super::{annotations, exported, notes};
+use super::{annotations, exported, gaps, notes};
 use crate::cluster::crds::OutdatedCrd;
 use crate::cluster::legacy;
 use crate::manifest::{Admission, Location, Manifest, ValidationError, skipped, validation};
 use crate::preview::inventory::Inventory;
-use crate::preview::routing_objects::{self, Live, Overlaid};
+use crate::preview::routing_objects::{self, Live, Overlaid, is_edit};
 
 /// The namespace for manifests that set none, if there is neither `--namespace` nor a cluster.
 const DEFAULT_NAMESPACE: &str = "default";
@@ -50,6 +50,8 @@ pub(super) struct Overlay {
     pub(super) before: BTreeMap<MemberId, Resource>,
     /// The resources in the manifests, each with its location.
     pub(super) named: BTreeMap<MemberId, Location>,
+    /// Those that differ from the cluster's, or are new or deleted.
+    pub(super) edited: BTreeSet<MemberId>,
     /// The resources that use a Secret, a ConfigMap or another object that the manifests change.
     pub(super) readers: BTreeSet<MemberId>,
     /// Resources that are assumed to own the matching Cloudflare object, because there is no cluster to check.
@@ -62,6 +64,8 @@ pub(super) struct Overlay {
     pub(super) traffic: Option<Overlaid>,
     /// Notes to print with the plan.
     pub(super) notes: Vec<String>,
+    /// Those that fail a gate, because the manifests may change a host in a way that the plan does not show.
+    pub(super) gaps: Vec<String>,
 }
 
 /// Builds an [`Overlay`] from manifests and, optionally, a cluster snapshot.
@@ -147,6 +151,8 @@ impl<'c> Layer<'c> {
     ) -> Result<Overlay, OverlayError> {
         self.install_gateway_crds(&manifests).await?;
         self.overlay.notes.extend(notes::unrendered(&manifests));
+        self.overlay.gaps.extend(gaps::unrendered(&manifests));
+        let has_selected = self.selects_any(&manifests);
         let (first, rest): (Vec<_>, Vec<_>) = manifests.into_iter().partition(|m| is(m, "v1", "Namespace"));
         let mut defined: prune::Defined = first.iter().map(prune::name_of).collect();
         for manifest in first {
@@ -191,7 +197,7 @@ impl<'c> Layer<'c> {
                 self.others.push(other);
             }
         }
-        self.prune(&defined);
+        self.prune(&defined, has_selected);
         self.complete_gateways();
         self.inputs(inputs, intent).await?;
         self.sources(&given, intent).await?;
@@ -336,6 +342,9 @@ impl<'c> Layer<'c> {
         if self.cluster.is_none() && !member.key.namespace.is_empty() {
             self.overlay.world.namespaces.entry(member.key.namespace.to_string()).or_default();
         }
+        if self.overlay.before.get(&member).is_none_or(|before| is_edit(before, &resource)) {
+            self.overlay.edited.insert(member.clone());
+        }
         self.overlay.named.insert(member.clone(), manifest.location.clone());
         self.objects.insert(member, (kind, resource));
         Ok(())
@@ -402,6 +411,9 @@ impl<'c> Layer<'c> {
     /// Deletes a resource, or sets its deletion timestamp if it has finalizers.
     fn end(&mut self, member: &MemberId, location: Location) {
         let Some((_, resource)) = self.objects.get_mut(member) else { return };
+        if !resource.is_deleting() {
+            self.overlay.edited.insert(member.clone());
+        }
         if resource.metadata.finalizers.is_empty() {
             self.objects.remove(member);
         } else {

@@ -38,7 +38,17 @@ impl<'c> Layer<'c> {
         Self { prune: selector, ..self }
     }
 
-    pub(super) fn prune(&mut self, defined: &Defined) {
+    /// Whether the selector matches one of the manifests.
+    pub(super) fn selects_any(&self, manifests: &[Manifest]) -> bool {
+        let labels = |manifest: &Manifest| {
+            serde_json::from_value(manifest.object["metadata"]["labels"].clone()).unwrap_or_default()
+        };
+        self.prune
+            .is_some_and(|selector| manifests.iter().any(|manifest| selects(selector, &labels(manifest))))
+    }
+
+    /// `has_selected` says that the selector matches one of the manifests.
+    pub(super) fn prune(&mut self, defined: &Defined, has_selected: bool) {
         let Some(selector) = self.prune else { return };
         let (only, mut has_match) = (self.namespace.clone(), false);
         let mut is_pruned = |kind: &str, key: &Key, labels: &BTreeMap<String, String>| {
@@ -69,6 +79,11 @@ impl<'c> Layer<'c> {
         if !has_match {
             let note = "no object in the cluster matches --selector, so nothing is pruned; check its labels";
             self.overlay.notes.push(note.to_owned());
+            // The manifests that bring the label must be able to pass.
+            if !has_selected && !defined.is_empty() {
+                let gap = "--selector matches no object and no manifest, so it cannot see what is removed";
+                self.overlay.gaps.push(gap.to_owned());
+            }
         }
     }
 }

@@ -7,9 +7,9 @@ use harness::world::ACCOUNT_ID;
 use sandbox::cloudflare::workers_subdomain;
 
 use super::super::gate::FailOn::{Down, NewPublic, Public};
-use super::super::gate::failures;
 use super::audiences::view;
 use super::clusters::{perform, with_runner};
+use super::gate::failures;
 use super::visitors::{ME, object, record, resource};
 use super::*;
 
@@ -78,9 +78,8 @@ fn judged(out: &mut String, title: &str, before: &str, edit: &str) {
         perform(runner, "settle").await;
         let findings = ask(&runner.world, Ask::apply(edit)).await.unwrap();
         let failing = [Down, Public, NewPublic].into_iter();
-        let failing = Vec::from_iter(
-            failing.filter(|effect| !failures(&findings.visitors, &[*effect], &[]).is_empty()),
-        );
+        let failing =
+            Vec::from_iter(failing.filter(|effect| !failures(&findings, &[*effect], "").is_empty()));
         writeln!(out, "# {title}: {failing:?}").unwrap();
         view(&findings)
             .lines()

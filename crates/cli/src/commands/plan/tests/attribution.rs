@@ -100,7 +100,11 @@ fn a_host_that_another_resource_waits_to_publish_is_not_the_manifests_doing() {
             Vec::from_iter(findings.visitors.view.changes.into_iter().map(|change| change.host))
         };
         assert_eq!(hosts(ask(world, Ask::delete(&www)).await.unwrap()), ["www.example.com"]);
-        assert_eq!(hosts(ask(world, Ask::apply(&domain)).await.unwrap()), ["api.example.com"]);
+        let unchanged = ask(world, Ask::apply(&domain)).await.unwrap();
+        assert_eq!(unchanged.visitors.anyway.changes[0].host, "api.example.com");
+        assert_eq!(hosts(unchanged), [""; 0]);
+        let edited = domain.replace("undeployed", "other");
+        assert_eq!(hosts(ask(world, Ask::apply(&edited)).await.unwrap()), ["api.example.com"]);
         let worker =
             visitors::resource("WorkerScript", "api", "name: undeployed, script: 'export default {}'");
         assert_eq!(hosts(ask(world, Ask::apply(&worker)).await.unwrap()), ["api.example.com"]);

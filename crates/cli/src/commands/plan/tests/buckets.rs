@@ -53,7 +53,6 @@ fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
                   This change destroys data.
                   Cloudflare will delete every object in the bucket once it is 7 days old (lifecycle rule "old").
                   R2Bucket it becomes public at https://cdn.example.com.
-            Note: --fail-on-data-loss: the change of R2Bucket default/it destroys data.
             Plan: 0 to create, 2 to change, 0 to delete; 1 host is new and public; stored data becomes public; stored data will expire.
             Plan: 0 to create, 1 to change, 0 to delete.
             Plan: 0 to create, 0 to change, 3 to delete"#]].assert_eq(&shown);
@@ -108,6 +107,6 @@ fn a_plan_shows_the_loss_of_items_that_another_tool_has_added() {
         let mut findings = ask(&runner.world, Ask::delete(&list)).await.unwrap();
         findings.refuse_data_loss();
         let text = text::render(&findings, Style::default());
-        assert!(text.contains("added outside kflare (1)") && text.contains("--fail-on-data-loss"), "{text}");
+        assert!(text.contains("added outside kflare (1)") && !findings.is_refused, "{text}");
     });
 }

@@ -3,8 +3,9 @@
 use expect_test::expect;
 use sandbox::fault::{Fault, Target};
 
+use super::super::allowed::Allowed;
 use super::super::gate::FailOn::{Down, NewPublic, Public};
-use super::super::gate::{FailOn, failures, parse_host};
+use super::super::gate::{FailOn, Gate};
 use super::audiences::view;
 use super::gateways::{gateway, options, route, serve_both};
 use super::visitors::Edit::{Apply, Delete};
@@ -15,10 +16,15 @@ use super::*;
 
 const ALL: [FailOn; 3] = [Down, Public, NewPublic];
 
+/// Why a plan fails for these effects, if `allowed` may be public.
+pub(super) fn failures(findings: &Findings, effects: &[FailOn], allowed: &str) -> Vec<String> {
+    let (effects, public) = (effects.iter().copied().collect(), Allowed::parse(allowed).unwrap());
+    Gate { effects, public, ..Gate::default() }.failures(findings)
+}
+
 /// The effects for which a plan fails.
 fn failing(findings: &Findings, allowed: &str) -> Vec<FailOn> {
-    let allowed = Vec::from_iter(allowed.split(',').map(|host| parse_host(host).unwrap()));
-    ALL.into_iter().filter(|effect| !failures(&findings.visitors, &[*effect], &allowed).is_empty()).collect()
+    ALL.into_iter().filter(|effect| !failures(findings, &[*effect], allowed).is_empty()).collect()
 }
 
 #[test]
@@ -69,7 +75,7 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
         ] {
             assert_eq!(failing(&findings, allowed), expected, "{allowed}");
         }
-        findings.gate_failures = failures(&findings.visitors, &ALL, &[]);
+        findings.gate_failures = failures(&findings, &ALL, "");
         assert_eq!(exit_code(&findings), ExitCode::from(BLOCKED));
         let comment = markdown::render(&findings, false);
         expect![[r#"
@@ -82,7 +88,7 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
             ```diff
             ! admin.example.com is new and public
                   no AccessApplication covers it
-            - --fail-on new-public: strangers would reach admin.example.com; require a login that names its users, or pass --allow-public for a host that is meant to be public
+            - --fail-on new-public: strangers would reach admin.example.com; require a login that names its users, or pass --allow-public for a host or path that is meant to be public
         "#]].assert_eq(&comment[..comment.find("```\n").unwrap()]);
         let login = policy(ME) + &application().replace(HOST, "admin.example.com");
         let findings = ask(world, Ask::apply(&(moved + &login))).await.unwrap();
@@ -156,16 +162,16 @@ fn a_plan_that_cannot_read_the_logins_fails_and_says_why() {
         let applications = Target { path: Some("access/apps".to_owned()), ..Target::default() };
         world.cloudflare.faults().arm(Fault::Forbidden, applications, 0, u32::MAX);
         let findings = plan_of(world, &Apply(record("mail", "type: A, content: 192.0.2.1"))).await;
-        let said = failures(&findings.visitors, &[Public], &[]).concat();
+        let said = failures(&findings, &[Public], "").concat();
         assert!(said.contains("cannot judge all hosts: cannot read the Access applications"), "{said}");
-        assert_eq!(failures(&findings.visitors, &[], &[]), [""; 0]);
+        assert_eq!(failures(&findings, &[], ""), [""; 0]);
     });
 }
 
 #[test]
-fn the_list_takes_only_hostnames() {
-    for text in ["https://www.example.com", "www.example.com/hook", "www", "*", "a..example.com"] {
-        assert!(parse_host(text).is_err(), "{text}");
+fn the_list_takes_only_hosts_and_paths() {
+    for text in ["https://www.example.com", "www.example.com/hook?a=b", "www", "*", "a..example.com"] {
+        assert!(Allowed::parse(text).is_err(), "{text}");
     }
 }
 

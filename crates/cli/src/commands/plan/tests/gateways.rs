@@ -200,7 +200,7 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
                   -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
 
                 Plan: 0 to create, 1 to change, 3 to delete.
-                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 17 reads.
+                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 16 reads.
             "#]],
         );
     });

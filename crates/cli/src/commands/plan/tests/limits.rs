@@ -23,19 +23,25 @@ fn a_paused_object_is_shown_as_paused_and_is_in_nobodys_way() {
         let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
         expect![[r#"
             | DNSRecord default/still
-                  paused by annotation kflare.dev/paused: remove it to resume reconciliation
+                  will be created in Cloudflare
+                    content: "192.0.2.1"
+                    name: "still.example.com"
+                    proxied: false
+                    ttl: 1
+                    type: "A"
+                  paused by annotation kflare.dev/paused, so this takes effect only once you remove it
 
-            No changes, 1 paused.
-            kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 3 reads.
+            Plan: 1 to create, 0 to change, 0 to delete, 1 paused.
+            kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 6 reads.
         "#]]
         .assert_eq(&text(&findings));
         let plan = json::render(&findings);
         assert_eq!((&plan["summary"]["paused"], &plan["summary"]["held"]), (&json!(1), &json!(0)));
         let object =
             plan["objects"].as_array().unwrap().iter().find(|object| object["name"] == "still").unwrap();
-        let said = "paused by annotation kflare.dev/paused: remove it to resume reconciliation";
+        let said = "paused by annotation kflare.dev/paused, so this takes effect only once you remove it";
         assert_eq!((&object["paused"]["message"], object.get("held")), (&json!(said), None));
-        assert_eq!(format!("{:?}", exit_code(&findings)), format!("{:?}", ExitCode::SUCCESS));
+        assert_eq!(exit_code(&findings), ExitCode::from(CHANGES));
     });
 }
 

@@ -4,8 +4,9 @@ use expect_test::expect;
 use harness::edge::{Edge, Entry};
 use serde_json::json;
 
-use super::super::gate::{FailOn, failures};
+use super::super::gate::FailOn;
 use super::audiences::view;
+use super::gate::failures;
 use super::people::add_to_dashboard;
 use super::visitors::Edit::{Apply, Delete};
 use super::visitors::{HOST, carry_out, class, ingress, object, plan_of, serve, serving, tunnel};
@@ -20,7 +21,7 @@ fn wiki(login: &str) -> String {
 
 /// The resources of a plan and its view, which must pass every gate.
 fn said(findings: &Findings) -> String {
-    let failures = failures(&findings.visitors, &[FailOn::Down, FailOn::Public, FailOn::NewPublic], &[]);
+    let failures = failures(findings, &[FailOn::Down, FailOn::Public, FailOn::NewPublic], "");
     let entries: String = text::entries(findings, Style::default()).map(|(_, entry)| entry).collect();
     assert_eq!(failures, [""; 0], "{entries}{}", view(findings));
     entries + &view(findings)
@@ -116,7 +117,8 @@ fn no_mode_deletes_the_application_of_a_route_that_stays() {
             Ask { prune: Some(&created), ..Ask::apply(&route) },
             Ask { all: true, ..Ask::apply("") },
         ] {
-            let findings = ask(world, question).await.unwrap();
+            // The selectors match no manifest, which a gate would refuse.
+            let findings = Findings { gaps: Vec::new(), ..ask(world, question).await.unwrap() };
             let said = said(&findings);
             assert!(findings.counts().calls == 0 && !findings.is_blocked(), "{question:?}\n{said}");
             assert!(

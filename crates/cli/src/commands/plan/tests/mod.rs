@@ -5,6 +5,7 @@ pub(crate) mod addresses;
 mod attribution;
 mod audiences;
 pub(crate) mod balancers;
+mod baseline;
 mod bills;
 mod buckets;
 pub(crate) mod clusters;
@@ -15,6 +16,7 @@ pub(crate) mod gateways;
 mod generated_secrets;
 mod hostile;
 mod ingresses;
+pub(crate) mod job;
 mod limits;
 mod lists;
 mod logins;
@@ -26,6 +28,7 @@ pub(crate) mod publishers;
 mod pull_request;
 mod rejected;
 mod requests;
+mod required_check;
 mod routing;
 mod rules;
 mod same;
@@ -36,6 +39,7 @@ mod tunnels;
 mod unknowable;
 pub(crate) mod unread;
 mod upgrade;
+mod variables;
 mod visitors;
 mod workers;
 
@@ -50,6 +54,7 @@ use super::*;
 
 /// The inputs of a test plan.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
 struct Ask<'a> {
     manifests: &'a str,
     intent: Intent,
@@ -59,6 +64,8 @@ struct Ask<'a> {
     namespace: Option<&'a str>,
     urls: &'a [&'a str],
     validates_rules: bool,
+    /// Whether to plan as if nothing were paused.
+    resumes: bool,
 }
 
 impl<'a> Ask<'a> {
@@ -72,6 +79,7 @@ impl<'a> Ask<'a> {
             namespace: None,
             urls: &[],
             validates_rules: false,
+            resumes: true,
         }
     }
 
@@ -118,7 +126,9 @@ async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Re
         has_deployment: false,
         is_for_visitors: false,
     };
-    let found = Box::pin(find(question, inventory.as_ref(), cloudflare, &config, world.clock.now())).await;
+    let (inventory, now) = (inventory.as_ref(), world.clock.now());
+    let planner = Planner { inventory, cloudflare, config: &config, now, resumes: ask.resumes };
+    let found = Box::pin(planner.find(question)).await;
     assert_eq!(writes(), before, "a plan writes");
     Ok(found?)
 }

@@ -127,7 +127,7 @@ fn a_changed_ttl_and_nothing_else() {
                       comment: "mine" -> (not set)
 
                 Plan: 0 to create, 1 to change, 0 to delete.
-                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 7 reads.
+                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
     });
@@ -147,7 +147,7 @@ fn a_script_reads_the_same_as_json() {
             {"actions":[],"kind":"Zone","name":"example-com","namespace":"default"}
             {"actions":[{"action":"change","fields":[{"field":"ttl","from":120,"to":300},{"field":"comment","from":"mine","to":null}]}],"file":"a.yaml","kind":"DNSRecord","line":1,"name":"www","namespace":"default"}
             [{"body":{"comment":"","ttl":300},"method":"PATCH","objects":[{"kind":"DNSRecord","name":"www","namespace":"default"}],"path":"/zones/8c7654ecfd7b0b623b803e2f4e02ad1c/dns_records/84acc16af38f59d2ddeb004751e48c2d","target":"cloudflare"}]
-            {"adopt":0,"calls":1,"change":1,"create":0,"delete":0,"held":0,"mark":0,"observe":0,"patches":0,"paused":0,"reads":7,"release":0,"unchanged":2}"#]].assert_eq(&parts.join("\n"));
+            {"adopt":0,"calls":1,"change":1,"create":0,"delete":0,"held":0,"mark":0,"observe":0,"patches":0,"paused":0,"reads":6,"release":0,"unchanged":2}"#]].assert_eq(&parts.join("\n"));
     });
 }
 
@@ -178,17 +178,23 @@ fn adoption_conflict_pause_and_a_missing_parent() {
                       will adopt existing object A old.example.com 192.0.2.1
                       ttl: 120 -> 300
                 | DNSRecord default/still  a.yaml:6
-                      paused by annotation kflare.dev/paused: remove it to resume reconciliation
+                      will be created in Cloudflare
+                        content: "192.0.2.1"
+                        name: "still.example.com"
+                        proxied: false
+                        ttl: 1
+                        type: "A"
+                      paused by annotation kflare.dev/paused, so this takes effect only once you remove it
                 ! DNSRecord default/taken  a.yaml:11
                       AlreadyExists: adf21c0341a4dfca3200c2668f4b0412 already exists in Cloudflare (A taken.example.com 192.0.2.1) and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
 
-                Plan: 0 to create, 1 to change, 0 to delete, 1 to adopt, 2 blocked, 1 paused.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 7 reads.
+                Plan: 1 to create, 1 to change, 0 to delete, 1 to adopt, 2 blocked, 1 paused.
+                kflare would send 1 write to Cloudflare and 3 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
         let only_paused = ask(world, Ask::apply(&paused)).await.unwrap();
-        assert_eq!(code(&only_paused), 0);
+        assert_eq!(code(&only_paused), CHANGES);
     });
 }
 
@@ -215,9 +221,10 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
                 Visitors
                   www.example.com is withdrawn
                       no manifest asks for it
+                  kept.example.com stays published without a manifest
 
                 Plan: 0 to create, 0 to change, 1 to delete, 1 to retain, 1 blocked.
-                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 29 reads.
+                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 27 reads.
             "#]],
         );
         let zone = ask(world, Ask::delete(&format!("{ZONE}{www}"))).await.unwrap();
@@ -234,7 +241,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
                       no manifest asks for it
 
                 Plan: 0 to create, 0 to change, 1 to delete, 1 blocked.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 8 reads.
+                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
         let unknown = ask(world, Ask::delete(&record("gone", "type: A, content: 192.0.2.1"))).await.unwrap();
@@ -271,7 +278,7 @@ fn drift_shows_without_any_manifest() {
                       proxied: false -> true
 
                 Plan: 0 to create, 1 to change, 0 to delete.
-                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 7 reads.
+                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
     });
@@ -304,7 +311,7 @@ fn without_a_cluster_what_exists_counts_as_ones_own() {
                       content: "192.0.2.1" -> "192.0.2.7"
 
                 Plan: 1 to create, 1 to change; deletions are unknown without a cluster.
-                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 5 reads.
+                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
             "#]],
         );
     });
@@ -361,6 +368,9 @@ fn what_is_only_marked_says_with_what() {
         actions: vec![Action::Metadata(marks)],
         blocker: None,
         paused: None,
+        is_edited: false,
+        is_anyway: false,
+        is_deletion_confirmed: false,
     };
     let findings = Findings { objects: vec![finding], has_cluster: true, ..Findings::default() };
     let said = "set finalizer kflare.dev/finalizer; remove annotation kflare.dev/creating (Kubernetes only)";
@@ -382,7 +392,7 @@ fn a_plan_that_only_marks_says_so_in_its_summary() {
         shows(
             &findings,
             &expect![[r#"
-                  CloudflareAccount main
+                  CloudflareAccount main  (also without these manifests)
                       set finalizer kflare.dev/finalizer (Kubernetes only)
 
                 Plan: 0 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only.

@@ -289,7 +289,7 @@ async fn compare(seed: u64, left_out: &BTreeSet<ResourceName>) -> Result<u64, Mi
 /// Compares plan and run of manifests that are not applied yet, and of whatever else there is to do.
 async fn same(world: &World, withheld: &[Value]) -> Result<u64, Mismatch> {
     let question: String = withheld.iter().map(|object| format!("{object}\n---\n")).collect();
-    let planned = ask(world, Ask { all: true, ..Ask::apply(&question) }).await;
+    let planned = ask(world, Ask { all: true, resumes: false, ..Ask::apply(&question) }).await;
     let rejected = withheld.iter().filter(|object| world.kubernetes.apply((*object).clone()).is_err());
     let rejected: BTreeSet<ResourceName> = rejected.map(resource_name).collect();
     match planned {
@@ -417,7 +417,9 @@ async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> R
             text::render(planned, Style::default())
         ));
     }
-    let again = ask(world, Ask { all: true, ..Ask::apply("") }).await.map_err(|error| error.to_string())?;
+    let again = ask(world, Ask { all: true, resumes: false, ..Ask::apply("") })
+        .await
+        .map_err(|error| error.to_string())?;
     if again.acts.is_empty() {
         Ok(found.len() as u64)
     } else {

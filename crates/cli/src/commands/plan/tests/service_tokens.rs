@@ -26,7 +26,7 @@ fn a_plan_announces_each_rotation_and_shows_no_secret() {
             assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
         }
         expect_test::expect![[r#"
-              CloudflareAccount main
+              CloudflareAccount main  (also without these manifests)
                   will protect Secret kflare-system/cloudflare-token from deletion
             + AccessServiceToken default/ci  a.yaml:1
                   will be created in Cloudflare
@@ -39,7 +39,7 @@ fn a_plan_announces_each_rotation_and_shows_no_secret() {
                   will write its credentials to Secret default/ci
 
             Plan: 0 to create, 1 to change, 0 to delete.
-            ~ AccessServiceToken default/ci  a.yaml:1
+            ~ AccessServiceToken default/ci  a.yaml:1  (also without these manifests)
                   secret: "missing" -> "rotated; the previous one works for 24h"
                   will write its credentials to Secret default/ci
 

@@ -372,15 +372,15 @@ fn an_edit_is_blocked_while_the_token_is_rate_limited() {
         let findings = ask(world, Ask::apply(&edited)).await.unwrap();
         assert_eq!(exit_code(&findings), ExitCode::from(BLOCKED));
         expect_test::expect![[r#"
-            ! CloudflareAccount main
+            ! CloudflareAccount main  (also without these manifests)
                   RateLimited: cannot verify the token: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:06Z
-            ! Zone default/example-com
+            ! Zone default/example-com  (also without these manifests)
                   RateLimited: cannot read the object 8c7654ecfd7b0b623b803e2f4e02ad1c: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:16Z
             ! DNSRecord default/www  a.yaml:1
                   RateLimited: cannot list the existing objects: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:21Z
 
             Visitors
-            ? this view is incomplete: cannot read the zones: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:26Z
+            ? this view is incomplete: cannot read the zones: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:36Z
 
             Plan: 0 to create, 0 to change, 0 to delete, 3 blocked.
         "#]].assert_eq(&text::changes(&findings, Style::default()));

@@ -6,6 +6,7 @@ use std::time::Duration;
 use expect_test::expect;
 use harness::budget;
 use harness::edge::{Edge, Entry};
+use operator::preview::Visitors;
 use plan::trace::Effect;
 use sandbox::fault::{Fault, Target};
 use serde_json::json;
@@ -385,7 +386,7 @@ fn the_view_is_in_every_format_and_has_the_hosts_that_were_made_in_the_dashboard
                   no route of the tunnel matches this host and path; add one
 
             Plan: 0 to create, 1 to change, 0 to delete; 2 hosts go down.
-            kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 26 reads.
+            kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 17 reads.
         "#]].assert_eq(&text::render(&findings, Style::default()));
         expect![[r#"
             {

@@ -284,17 +284,16 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
 
 #[test]
 fn a_store_counts_as_data_loss_unless_a_read_shows_it_empty() {
-    // A confirmed deletion reads nothing.
-    for is_confirmed in [false, true] {
-        in_world(Options::default(), async |world| {
+    // Without the guards, a deletion reads nothing.
+    for is_unguarded in [false, true] {
+        let mut options = Options::default();
+        options.operator.settings.skips_deletion_guards = is_unguarded;
+        options.operator.settings.skips_data_protection = is_unguarded;
+        in_world(options, async |world| {
             deploy(world, sample("kv_namespace")).await;
-            let explicit = json!({"metadata": {"annotations": {"kflare.dev/deletion-policy": "delete"}}});
-            if is_confirmed {
-                world.kubernetes.patch("KVNamespace", Some("default"), "sessions", explicit).unwrap();
-            }
             let mut findings = ask(world, Ask::delete(sample("kv_namespace"))).await.unwrap();
             findings.refuse_data_loss();
-            assert_eq!((findings.counts().delete, findings.is_refused), (Some(1), is_confirmed));
+            assert_eq!((findings.counts().delete, findings.is_refused), (Some(1), is_unguarded));
         });
     }
 }
@@ -438,7 +437,7 @@ fn a_pending_migration_that_deletes_a_class_is_a_loss_of_data() {
                     - Durable Object class Room
 
             Note: WorkerScript default/api: spec.crons: "0 9 * * 1-5" has a numeric weekday; unlike in a CronJob, 1 is Sunday and 0 is refused, so use names such as MON-FRI.
-            Note: --fail-on-data-loss: the change of WorkerScript default/api destroys data.
+            Note: --fail-on-data-loss: the change of WorkerScript default/api destroys data; if you mean it, first apply kflare.dev/deletion-policy: delete.
             Plan: 0 to create, 1 to change, 0 to delete, 1 more object lost.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
         assert!(findings.is_refused && action(&findings, "api")[0]["lost"][0]["name"] == "Room");

@@ -1,0 +1,64 @@
+//! Finds the rules, records and Warnings that routes get without the manifests too.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use plan::model::RouteKey;
+use plan::routing::index::preview::Routes;
+use plan::routing::model::Notice;
+use serde_json::Value;
+
+use super::RoutingPlan;
+
+/// Marks what a plan shows, although its manifests do not cause it.
+pub(crate) const ANYWAY: &str = "also without these manifests";
+
+/// What a plan has in common with its baseline.
+#[derive(Debug, Default)]
+pub(crate) struct Anyway {
+    /// The hosts whose rules differ from the baseline's. `None` if there is no baseline.
+    other_rules: Option<BTreeSet<String>>,
+    /// The hosts whose records get the same writes.
+    pub(super) records: BTreeSet<String>,
+    /// The routes that are blocked for the same reasons.
+    pub(super) routes: BTreeSet<RouteKey>,
+}
+
+impl Anyway {
+    /// Whether a host ends up with the same rules.
+    pub(super) fn has_rules_of(&self, host: &str) -> bool {
+        self.other_rules.as_ref().is_some_and(|hosts| !hosts.contains(host))
+    }
+}
+
+impl RoutingPlan {
+    /// Compares the plan with the `baseline`. The `edited` routes have other manifests than there.
+    pub(crate) fn mark_same(&mut self, baseline: &Routes, edited: &BTreeSet<RouteKey>) {
+        let (planned, pending) = (rules_by_host(&self.routes), rules_by_host(baseline));
+        let other_rules =
+            planned.keys().chain(pending.keys()).filter(|host| planned.get(*host) != pending.get(*host));
+        self.anyway.other_rules = Some(other_rules.map(|host| (*host).to_owned()).collect());
+        let pending = BTreeMap::from_iter(baseline.zones.values().flatten().map(|plan| (&plan.host, plan)));
+        let same = self.routes.zones.values().flatten().filter(|plan| pending.get(&plan.host) == Some(plan));
+        self.anyway.records = same.map(|plan| plan.host.clone()).collect();
+        for (route, notices) in &self.routes.notices {
+            let known = baseline.notices.get(route).map_or(&[][..], Vec::as_slice);
+            let is_known = |notice: &Notice| known.iter().any(|other| other.reason() == notice.reason());
+            // A blocker hides what an edit would do.
+            if !edited.contains(route) && notices.iter().filter(|notice| notice.blocks_sync()).all(is_known) {
+                self.anyway.routes.insert(route.clone());
+            }
+        }
+    }
+}
+
+/// Returns the desired rules of each host, each with the ID of its tunnel. The catch-all rule has the host `*`.
+fn rules_by_host(routes: &Routes) -> BTreeMap<&str, Vec<(&str, Value)>> {
+    let mut rules = BTreeMap::<_, Vec<_>>::new();
+    for tunnel in &routes.tunnels {
+        for rule in &tunnel.rules {
+            let host = rule.host.as_deref().unwrap_or("*");
+            rules.entry(host).or_default().push((tunnel.tunnel.id.as_str(), rule.to_json()));
+        }
+    }
+    rules
+}
