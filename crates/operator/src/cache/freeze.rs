@@ -4,8 +4,8 @@
 //! tunnel may use none of them, so the annotation on any one of them freezes everything in that account.
 
 use kinds::Key;
-use plan::MemberId;
 use plan::model::resources::account_kind;
+use plan::{Member, MemberId};
 
 use super::Cache;
 use super::row::Row;
@@ -15,6 +15,11 @@ impl Cache {
     #[must_use]
     pub fn frozen_by(&self, account: &str) -> Option<&Key> {
         self.accounts_with_id(account).find(|(_, row)| row.seen.frozen_account.is_some()).map(|(key, _)| key)
+    }
+
+    /// The same for the account of a member.
+    pub(crate) fn frozen_for(&self, member: &Member) -> Option<&Key> {
+        self.frozen_by(self.external_id(account_kind(), &member.account.found()?.key())?)
     }
 
     /// Whether any account is frozen.

@@ -76,7 +76,7 @@ impl Context {
         match &self.effects {
             Effects::Sent(_) => {
                 // Any route queues these units again, so dropping outdated writes could starve them.
-                let veto = || self.is_frozen(account).then_some(TransportFailure::Frozen);
+                let veto = || self.shared.lock().cache.frozen_by(account).map(|_| TransportFailure::Frozen);
                 self.sender.act(act, class, tokens, time, &veto).await
             }
             Effects::DryRun(overlay) => overlay.act_at(place, act, &self.shared),
@@ -159,16 +159,12 @@ impl Context {
         }
     }
 
-    fn is_frozen(&self, account: &str) -> bool {
-        self.shared.lock().cache.frozen_by(account).is_some()
-    }
-
     /// Returns the reason not to send a member's write, if something has changed since the snapshot.
     fn veto(&self, snapshot: &Snapshot, id: &MemberId, time: &ReconcileTimer) -> Option<TransportFailure> {
         // Writes that follow a successful create are always sent, so that the status records the new object.
         let member = snapshot.members.get(id).filter(|member| !member.progress.create.done)?;
         // A write that was planned during the freeze, such as a renewal, is one that goes on.
-        if member.frozen_by.is_none() && super::account_id(member).is_some_and(|id| self.is_frozen(id)) {
+        if member.frozen_by.is_none() && self.shared.lock().cache.frozen_for(member).is_some() {
             return Some(TransportFailure::Frozen);
         }
         let is_outdated = time.waited() > SNAPSHOT_WAIT_MAX && self.has_changed(id, member);

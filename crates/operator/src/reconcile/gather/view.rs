@@ -14,7 +14,6 @@ use super::name_claims;
 use crate::cache::Cache;
 use crate::limits::CHAIN_MAX;
 use crate::limits::SUGGESTIONS_READ_MAX;
-use crate::reconcile::account_id;
 
 /// Whether a resource has its parent in another namespace.
 pub(super) fn has_foreign_parent(cache: &Cache, id: &MemberId) -> bool {
@@ -121,7 +120,7 @@ impl<'c> CacheView<'c> {
             }
         }
         member.account = self.account(member.kind, &member.object);
-        member.frozen_by = account_id(member).and_then(|id| self.cache.frozen_by(id)).cloned().map(Box::new);
+        member.frozen_by = self.cache.frozen_for(member).cloned().map(Box::new);
         if member.account == Lookup::Missing && member.unwatched.is_none() {
             member.unwatched = self.unwatched_account(member);
         }
