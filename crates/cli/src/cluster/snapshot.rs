@@ -227,6 +227,11 @@ impl Snapshot {
 
     /// Returns the name of each CloudflareAccount that asks for a freeze, and what that means.
     pub(crate) fn frozen_accounts(&self) -> BTreeMap<String, String> {
+        // An operator that serves only routes does not watch accounts, and so goes on writing.
+        let controllers = &self.installation.controllers;
+        if self.installation.deployment.is_some() && !controllers.contains(&Controller::Resources) {
+            return BTreeMap::new();
+        }
         let meaning = format!(
             "frozen by annotation {}, so all writes and deletions wait, and failover is off; {BEFORE_RESUMING}",
             names::MANAGEMENT_POLICY
