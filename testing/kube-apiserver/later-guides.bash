@@ -110,19 +110,20 @@ operators_token_is_rotated() {
     holds "the operator uses a new token without a restart"
 }
 
-plan_passes_as_ci() { KUBECONFIG=$scratch/ci plan -f "$scratch/tunnel.yaml" >"$scratch/plan.log" 2>&1; }
+plan_passes_as_job() {
+    KUBECONFIG=$scratch/plan.kubeconfig CLOUDFLARE_API_TOKEN=token-that-only-reads \
+        plan -f "$scratch/tunnel.yaml" --fail-on down,public >"$scratch/plan.log" 2>&1
+}
 
 pull_request_job_has_enough_rights() {
-    local role
-    follow docs/pull-requests.md '^## Give the job access' '^## '
-    # This control plane does not aggregate roles, so the job gets the parts of `view`.
-    for role in $(k get clusterroles -l rbac.authorization.k8s.io/aggregate-to-view -o name); do
-        quietly create clusterrolebinding "ci-${role#*/}" --clusterrole "${role#*/}" --user ci
-    done
-    k config view --flatten -o json | "$(.ci/tool jq)" '.users[].user.as = "ci"' >"$scratch/ci"
+    local reads='["Account Settings Read", "Zone Read", "DNS Read", "Cloudflare Tunnel Read", "Access: Apps and Policies Read",
+        "Access: Organizations, Identity Providers, and Groups Read"]'
+    follow docs/read-only.md '^## Give access to the cluster' '^## '
+    control POST tokens --data "{\"secret\": \"token-that-only-reads\", \"account_id\": \"$ACCOUNT_ID\", \"permissions\": $reads}" >/dev/null
     resource Tunnel public 'name: public, accountRef: {name: main}' >"$scratch/tunnel.yaml"
-    eventually "the job plans a Tunnel" plan_passes_as_ci
-    holds "the rights of a pull request's job suffice to plan a Tunnel"
+    eventually "the job plans a Tunnel" plan_passes_as_job
+    grep -q 'CLOUDFLARE_API_TOKEN is used instead' "$scratch/plan.log" || fail "the job has read the operator's Secret"
+    holds "the rights and the read-only token of a pull request's job suffice to plan a Tunnel"
 }
 
 terraform_objects_are_taken_over() {

@@ -48,6 +48,9 @@ pub enum TokenError {
     /// The value contains non-ASCII bytes.
     #[error("the token contains non-ASCII characters")]
     NotAscii,
+    /// The value starts with a byte order mark, or is UTF-16. Neither is visible in an editor.
+    #[error("the token was saved as UTF-16 or with a byte order mark: save it as UTF-8 without one")]
+    Encoding,
     /// The value is longer than [`TOKEN_MAX`] bytes.
     #[error("the token is too long")]
     TooLong,
@@ -65,6 +68,15 @@ impl Secret {
     /// # Errors
     /// [`TokenError`], which never contains the token.
     pub fn parse(raw: &[u8]) -> Result<Secret, TokenError> {
+        // The last two are UTF-16 without a mark.
+        if let [0xef, 0xbb, 0xbf, ..]
+        | [0xff, 0xfe, ..]
+        | [0xfe, 0xff, ..]
+        | [1..=0xff, 0, 1..=0xff, 0, ..]
+        | [0, 1..=0xff, 0, 1..=0xff, ..] = raw
+        {
+            return Err(TokenError::Encoding);
+        }
         let text = std::str::from_utf8(raw).map_err(|_| TokenError::NotAscii)?.trim();
         check(text)?;
         let mut header = HeaderValue::from_str(&format!("Bearer {text}")).map_err(|_| TokenError::Control)?;
@@ -190,7 +202,7 @@ mod tests {
     #[test]
     fn what_is_no_token_has_its_reason() {
         let long = "a".repeat(TOKEN_MAX + 1);
-        let table: [(&[u8], TokenError); 24] = [
+        let table: [(&[u8], TokenError); 26] = [
             (b"0123456789abcdef0123456789abcdef01234\n", TokenError::GlobalKey),
             (b"cfk_abc", TokenError::GlobalKey),
             (b"", TokenError::Empty),
@@ -212,8 +224,10 @@ mod tests {
             (b"$CF_API_TOKEN", TokenError::Foreign),
             (b"{{token}}", TokenError::Foreign),
             (b"----", TokenError::Foreign),
-            ("\u{feff}abc".as_bytes(), TokenError::NotAscii),
-            (b"\xff\xfe", TokenError::NotAscii),
+            ("\u{feff}abc".as_bytes(), TokenError::Encoding),
+            (b"\xff\xfea\0b\0", TokenError::Encoding),
+            (b"a\0b\0", TokenError::Encoding),
+            (b"ab\xff", TokenError::NotAscii),
             (long.as_bytes(), TokenError::TooLong),
         ];
         for (raw, wanted) in table {

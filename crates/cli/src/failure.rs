@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use crate::cloudflare::calls::{Calls, CloudflareUnreachable};
 use crate::cluster::ClusterError;
-use crate::output::terminal;
+use crate::output::{tell, terminal};
 
 /// The exit code of a command that failed.
 pub(crate) const FAILED: u8 = 1;
@@ -16,9 +16,9 @@ pub(crate) fn failed(error: &anyhow::Error) -> ExitCode {
     let colour = terminal::wants_colour(&io::stderr());
     let heading = terminal::Tone::Bad.paint("error:", colour);
     let lines: Vec<_> = text.lines().map(terminal::harmless).collect();
-    eprintln!("{heading} {}", lines.join("\n"));
+    tell(&format!("{heading} {}\n", lines.join("\n")));
     if let Some(next) = next(error) {
-        eprintln!("  {} {}", terminal::Tone::Strong.paint("next:", colour), terminal::harmless(&next));
+        tell(&format!("  {} {}\n", terminal::Tone::Strong.paint("next:", colour), terminal::harmless(&next)));
     }
     ExitCode::from(FAILED)
 }
@@ -38,7 +38,7 @@ pub(crate) fn other_server(outcome: &anyhow::Result<ExitCode>, calls: &Calls) ->
 /// Prints a remark on a failure to standard error.
 pub(crate) fn note(text: &str) {
     let heading = terminal::Tone::Strong.paint("note:", terminal::wants_colour(&io::stderr()));
-    eprintln!("  {heading} {}", terminal::harmless(text));
+    tell(&format!("  {heading} {}\n", terminal::harmless(text)));
 }
 
 /// Returns the suggested fix for errors that carry one separately from their message.

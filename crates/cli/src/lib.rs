@@ -3,6 +3,9 @@
 //! The commands do not decide what to write to Cloudflare. The `plan` crate decides that, and the `operator` crate
 //! carries it out.
 
+// These macros panic if their stream is closed.
+#![cfg_attr(not(test), warn(clippy::print_stderr, clippy::print_stdout))]
+
 mod cloudflare;
 mod cluster;
 pub mod command_line;

@@ -15,6 +15,7 @@ const HOMES: &[&str] = &[
     "deploy/argocd",
     "deploy/crds",
     "deploy/ingress",
+    "deploy/plan",
     "deploy/rbac",
     "deploy/samples",
     "docs/reference",

@@ -17,6 +17,8 @@ pub struct SecretValue {
     pub value: String,
     /// A hash for the status. It is keyed with the Secret's UID, so that a reader of the status cannot test guesses.
     pub hash: String,
+    /// Whether the value is a placeholder for one that a dry run may not read.
+    pub is_assumed: bool,
     /// The Secret's UID.
     salt: String,
 }
@@ -69,6 +71,7 @@ pub fn values(
                 wire: wire.replace("{name}", text(format!("{item}/name"))),
                 value: value.to_owned(),
                 hash: short_hash([&data.metadata.uid, key, value].map(str::as_bytes)),
+                is_assumed: data.assumed.is_some(),
                 salt: data.metadata.uid.clone(),
             });
         }
@@ -93,7 +96,8 @@ mod tests {
         let resource = Resource { spec, ..Resource::default() };
         let [one, other] = ["1", "2"].map(|uid| {
             let entries = [("b".to_owned(), b"hunter2"[..].into())].into();
-            let data = Data { metadata: Meta { uid: uid.to_owned(), ..Meta::default() }, entries };
+            let data =
+                Data { metadata: Meta { uid: uid.to_owned(), ..Meta::default() }, entries, assumed: None };
             values([input].into_iter(), &resource, &[((input.source, "app".to_owned()), data.into())].into())
                 .unwrap()
                 .remove(0)

@@ -28,6 +28,9 @@ pub struct Data {
     pub metadata: Meta,
     /// The values by key.
     pub entries: BTreeMap<String, Arc<[u8]>>,
+    /// Set if the values are placeholders, because a dry run may not read the Secret. It then has the hashes that the resource's
+    /// status records of its secrets, which count as current.
+    pub assumed: Option<Value>,
 }
 
 impl fmt::Debug for Data {

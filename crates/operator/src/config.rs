@@ -13,6 +13,7 @@ use crate::cache::scope::Scope;
 use crate::clock::Clock;
 use crate::cloudflare::budgets::Budgets;
 use crate::cloudflare::transport::Transport;
+use crate::credentials::caller::CallerToken;
 use crate::credentials::entropy::Entropy;
 use crate::leader::LeaderConfig;
 use crate::limits::{CONCURRENCY, OUT_OF_SYNC_MAX, PORTION};
@@ -43,6 +44,8 @@ pub struct Config {
     pub election_thread: Option<ElectionThread>,
     /// The file in which a replacement of the default tunnel's token appears.
     pub token_reload_file: Option<PathBuf>,
+    /// For a command, the token that replaces those in Secrets which its caller may not read. The operator has `None`.
+    pub caller_token: Option<CallerToken>,
     /// The kinds to reconcile. Empty when only routes are served.
     pub kinds: &'static [&'static Kind],
     /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
@@ -85,6 +88,7 @@ impl Config {
             leader: None,
             election_thread: None,
             token_reload_file: None,
+            caller_token: None,
             kinds: kinds::KINDS,
             unlisted: Vec::new(),
             concurrency: CONCURRENCY,

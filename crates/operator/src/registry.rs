@@ -17,7 +17,7 @@ use crate::cache::object::{self, Object};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
 use crate::config::{Config, RegistryConfig};
-use crate::credentials::{Credentials, SecretRead, flag_token};
+use crate::credentials::flag_token;
 use crate::leader::Lease;
 use crate::reader::Reader;
 use crate::reconcile::registry::client::Client;
@@ -54,7 +54,7 @@ impl Opened {
         if let Some(DefaultTunnelAccess::Given { account, token }) = default.map(|it| &it.access) {
             found.entry(account.clone()).or_default().1.push(token.clone());
         }
-        let secrets = Credentials::new(kube.clone(), config.timings.kubernetes_request, None);
+        let secrets = crate::reader::credentials(kube.clone(), transport, config);
         for kind in config.kinds.iter().filter(|kind| kind.name == account_kind()) {
             let listed = match Api::<Object>::all_with(kube.clone(), &object::api_resource(kind))
                 .list(&ListParams::default())
@@ -71,12 +71,12 @@ impl Opened {
             };
             for account in listed.into_iter().map(Resource::from).filter(|it| config.scope.includes(kind, it))
             {
-                let (accounts, tokens) =
-                    found.entry(kind.external_id(&account).unwrap_or_default().to_owned()).or_default();
-                if let Some((secret, key)) = kind.secret.and_then(|it| object::token_place(&it, &account))
-                    && let SecretRead::Found(content) = secrets.read(&secret, Instant::now()).await
-                {
-                    tokens.extend(content.entries.get(&key).cloned().and_then(Result::ok));
+                let id = kind.external_id(&account).unwrap_or_default();
+                let (accounts, tokens) = found.entry(id.to_owned()).or_default();
+                if let Some((secret, key)) = kind.secret.and_then(|it| object::token_place(&it, &account)) {
+                    let read = secrets.read(&secret, Instant::now()).await;
+                    let (_, token) = secrets.token((&secret, &key), id, &read).await;
+                    tokens.extend(token.map(|(_, token)| token));
                 }
                 accounts.push(account);
             }

@@ -148,6 +148,7 @@ impl Witness {
         let key_parts = (self.hooks.conversion.key)(&canonical);
         let desired = Desired {
             upload: None,
+            has_assumed_content: false,
             body: body.clone(),
             rejects_duplicates: (self.hooks.adoption.rejects_duplicates)(&canonical),
             canonical,

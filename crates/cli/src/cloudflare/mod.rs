@@ -12,7 +12,7 @@ use serde_json::Value;
 
 /// The environment variable with the API token for `--no-cluster`. There is no flag for it, because other users of the
 /// machine can read a process's command line.
-pub(crate) const TOKEN: &str = "CLOUDFLARE_API_TOKEN";
+pub(crate) const TOKEN: &str = kinds::names::TOKEN_VARIABLE;
 
 pub(crate) const NOT_ENABLED: i64 = 10_042;
 

@@ -13,6 +13,7 @@ use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt};
 
 use super::{ClusterError, timed_request};
+use crate::flags::operator_flags::variable;
 use crate::flags::overrides::{Values, values};
 use crate::flags::run::RunArguments;
 
@@ -75,6 +76,20 @@ pub(super) struct Environment {
     pub(super) problems: Vec<String>,
     /// Why other variables could not be read.
     pub(super) unread: Vec<String>,
+    /// The Secrets that the caller may not read, by the ID of the flag that the caller's own variable supplies instead.
+    pub(super) replaced: BTreeMap<String, Key>,
+}
+
+/// Why the variables of a [`Source`] are unknown.
+struct Unread {
+    message: String,
+    is_forbidden: bool,
+}
+
+impl From<String> for Unread {
+    fn from(message: String) -> Self {
+        Self { message, is_forbidden: false }
+    }
 }
 
 /// A Secret or ConfigMap that supplies variables.
@@ -139,7 +154,7 @@ impl Source<'_> {
         client: &Client,
         server: &str,
         namespace: &str,
-    ) -> Result<Vec<(String, String)>, String> {
+    ) -> Result<Vec<(String, String)>, Unread> {
         let title =
             format!("{} {namespace}/{}", if self.is_secret { "Secret" } else { "ConfigMap" }, self.name);
         let data: Result<Option<BTreeMap<_, _>>, _> = if self.is_secret {
@@ -155,7 +170,11 @@ impl Source<'_> {
             found.map(|it| Some(it?.data.unwrap_or_default()))
         };
         let reference = if self.is_of_tunnel() { "cloudflare.secretRef" } else { "the Deployment" };
-        match (data.map_err(|error| format!("not checked: {error}"))?, self.key) {
+        let data = data.map_err(|error| Unread {
+            message: format!("not checked: {error}"),
+            is_forbidden: matches!(error, ClusterError::Forbidden { .. }),
+        })?;
+        match (data, self.key) {
             (Some(data), None) => {
                 Ok(data.into_iter().map(|(key, value)| (format!("{}{key}", self.variable), value)).collect())
             }
@@ -163,8 +182,10 @@ impl Source<'_> {
                 Ok(vec![(self.variable.to_owned(), data[key].clone())])
             }
             _ if self.is_optional == Some(true) => Ok(Vec::new()),
-            (Some(_), Some(key)) => Err(format!("{title} has no key {key}; add it, or correct {reference}")),
-            (None, _) => Err(format!("{title} does not exist; create it, or correct {reference}")),
+            (Some(_), Some(key)) => {
+                Err(format!("{title} has no key {key}; add it, or correct {reference}").into())
+            }
+            (None, _) => Err(format!("{title} does not exist; create it, or correct {reference}").into()),
         }
     }
 }
@@ -182,13 +203,14 @@ impl Environment {
         Self { variables, ..Self::default() }
     }
 
-    /// Skips the variables of the `overridden` flags. The chart's init container has them, and may not read their Secret.
+    /// Skips the variables of the `overridden` flags. A variable whose Secret is forbidden gets the value that the `caller` has
+    /// for it, as in a pull request's job and in the chart's init container.
     pub(super) async fn read(
         client: &Client,
         server: &str,
         deployment: &Deployment,
         secrets: Secrets,
-        overridden: &Values,
+        (overridden, caller): (&Values, &Values),
     ) -> Self {
         let (mut found, namespace) = (Self::default(), deployment.namespace().unwrap_or_default());
         let (mut sources, command) = (container(deployment).map(sources).unwrap_or_default(), command());
@@ -202,10 +224,22 @@ impl Environment {
                 found.is_partial |= source.is_optional != Some(true);
                 continue;
             }
-            match source.read(client, server, &namespace).await {
-                Ok(variables) => found.variables.extend(variables),
-                Err(problem) if source.is_of_tunnel() => found.problems.push(problem),
-                Err(problem) => found.unread.push(problem),
+            let own = caller.iter().find(|(id, _)| source.key.is_some() && variable(id) == source.variable);
+            match (source.read(client, server, &namespace).await, own) {
+                (Ok(variables), _) => found.variables.extend(variables),
+                (Err(Unread { is_forbidden: true, .. }), Some((id, values))) if source.is_secret => {
+                    found.variables.insert(source.variable.to_owned(), values.concat());
+                    found.replaced.insert(id.clone(), Key::new(&namespace, source.name));
+                }
+                (Err(Unread { message, is_forbidden: true }), _)
+                    if source.is_secret && source.is_of_tunnel() =>
+                {
+                    found
+                        .problems
+                        .push(format!("{message}; set {} in your own environment", source.variable));
+                }
+                (Err(problem), _) if source.is_of_tunnel() => found.problems.push(problem.message),
+                (Err(problem), _) => found.unread.push(problem.message),
             }
         }
         found.problems.dedup();

@@ -115,7 +115,7 @@ impl ClusterError {
             ),
             Self::MissingCrds(_) | Self::OtherVersion { .. } | Self::OutdatedCrds(_) => UPGRADE.to_owned(),
             Self::NoSuchNamespace(name) => {
-                format!("create it with `kubectl create namespace {name}`, or select another with --namespace")
+                format!("create it with `kubectl create namespace {}`, or select another with --namespace", crate::output::shell::quoted(name))
             }
             Self::Endless(_) | Self::Refused { .. } => return None,
         };

@@ -16,7 +16,7 @@ use plan::routing::model::events::{is_about_plain_http, is_about_standby};
 use plan::trace::{Checked, HostCheck};
 use serde_json::Value;
 
-use super::list::list;
+use super::list::list_where;
 use super::{ClusterError, host_check, legacy, timed_request};
 
 /// What the commands say while [`Events::is_leader_new`].
@@ -84,10 +84,13 @@ impl Events {
         let term =
             acquired.as_ref().zip(renewed).map(|(from, to)| to.0.duration_since(from.0).unsigned_abs());
         let is_leader_new = term.is_some_and(|it| it < NEW_LEADER_PERIOD);
-        let (since, mut found) = (acquired.filter(|_| !is_leader_new), list(apis, server, "events").await?);
-        found.retain(|it| {
-            it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER) && it.event_time >= since
-        });
+        let since = if is_leader_new { None } else { acquired };
+        // Most Events of a cluster are the kubelet's.
+        let is_wanted = |event: &Event| {
+            event.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER)
+                && event.event_time >= since
+        };
+        let mut found = list_where(apis, server, "events", is_wanted).await?;
         found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
         let (of_check, found) = found.into_iter().partition(host_check::is_of_host_check);
         let (by_object, differences) = (by_object(found), host_check::findings(of_check));

@@ -27,13 +27,26 @@ pub(crate) async fn list<K>(apis: &[Api<K>], server: &str, name: &str) -> Result
 where
     K: Clone + DeserializeOwned + std::fmt::Debug,
 {
+    list_where(apis, server, name, |_| true).await
+}
+
+/// Like [`list`], but drops the unwanted objects of each page before it reads the next.
+pub(crate) async fn list_where<K>(
+    apis: &[Api<K>],
+    server: &str,
+    name: &str,
+    is_wanted: impl Fn(&K) -> bool,
+) -> Result<Vec<K>, ClusterError>
+where
+    K: Clone + DeserializeOwned + std::fmt::Debug,
+{
     let mut all = Vec::new();
     'apis: for api in apis {
         let mut params = ListParams::default().limit(PAGE);
         for _ in 0..PAGES_MAX {
             let page = timed_request(server, name.to_owned(), api.list(&params)).await;
             let page: ObjectList<K> = page.map_err(ClusterError::for_read_only)?;
-            all.extend(page.items);
+            all.extend(page.items.into_iter().filter(&is_wanted));
             match page.metadata.continue_.filter(|token| !token.is_empty()) {
                 Some(token) => params = params.continue_token(&token),
                 None => continue 'apis,

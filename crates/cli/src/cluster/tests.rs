@@ -152,3 +152,20 @@ fn a_command_that_gives_no_credentials_is_not_quoted() {
     assert!(!error.to_string().contains("hidden"), "{error}");
     assert!(error.to_string().contains("exit status: 3"), "{error}");
 }
+
+#[test]
+fn a_filtered_list_keeps_the_wanted_objects_of_all_pages() {
+    use k8s_openapi::api::core::v1::ConfigMap;
+    use kube::ResourceExt;
+
+    crate::commands::plan::tests::in_world(harness::world::Options::default(), async |world| {
+        for number in 0..600 {
+            let metadata = serde_json::json!({ "name": format!("n{number:03}"), "namespace": "default" });
+            let object = serde_json::json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata });
+            world.kubernetes.apply(object).unwrap();
+        }
+        let apis = [kube::Api::<ConfigMap>::all(world.ways().0)];
+        let is_wanted = |object: &ConfigMap| ["n001", "n599"].contains(&object.name_any().as_str());
+        assert_eq!(list::list_where(&apis, "", "configmaps", is_wanted).await.unwrap().len(), 2);
+    });
+}

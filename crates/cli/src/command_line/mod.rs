@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::parser::ValueSource;
+use clap::{Arg, ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::cloudflare::calls::Calls;
 use crate::commands::{
@@ -14,7 +15,9 @@ use crate::commands::{
 };
 use crate::export::arguments::ExportArguments;
 use crate::failure::{self, FAILED, failed};
+use crate::flags::operator_flags::has_common_variable;
 use crate::flags::run::RunArguments;
+use crate::output::tell;
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -154,15 +157,34 @@ pub fn main() -> ExitCode {
 ///
 /// Usage errors exit with 1 instead of clap's 2, because `kflare plan` uses 2 to report pending changes.
 fn command_line() -> Result<Cli, ExitCode> {
-    let command =
+    let mut command =
         crate::output::help::fitted(without_empty_variables(Cli::command()), crate::output::help::columns());
-    let matches = command.try_get_matches();
+    let matches = command.try_get_matches_from_mut(std::env::args_os());
+    if let Ok(matches) = &matches {
+        name_common_variables(&command, matches);
+    }
     matches.and_then(|matches| Cli::from_arg_matches(&matches)).map_err(|error| {
         let error = with_tip(error);
         let printed = error.print().and_then(|()| io::stdout().flush());
         let is_missing = printed.is_err_and(|error| error.kind() != io::ErrorKind::BrokenPipe);
         if error.use_stderr() || is_missing { ExitCode::from(FAILED) } else { ExitCode::SUCCESS }
     })
+}
+
+/// Says which flags got their value from a variable that the shell may have for another program. The operator is configured that way.
+fn name_common_variables(command: &clap::Command, matches: &ArgMatches) {
+    for flag in command.get_arguments().filter(|flag| has_common_variable(flag)) {
+        if let (Some(ValueSource::EnvVariable), Some(long), Some(variable)) =
+            (matches.value_source(flag.get_id().as_str()), flag.get_long(), flag.get_env())
+        {
+            tell(&format!("Note: --{long} comes from the variable {}.\n", variable.display()));
+        }
+    }
+    if let Some((name, matches)) = matches.subcommand().filter(|(name, _)| *name != "run")
+        && let Some(command) = command.find_subcommand(name)
+    {
+        name_common_variables(command, matches);
+    }
 }
 
 /// Adds a tip for `kflare install`, and for `-f *.yaml`. The shell expands that pattern, and only the first file belongs to

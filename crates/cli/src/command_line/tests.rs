@@ -43,7 +43,14 @@ fn every_flag_has_a_variable() {
         // Hidden flags are exempt. A stray environment variable should not turn on a test setting in an operator.
         let is_for_users =
             |argument: &&Arg| !argument.is_hide_set() && !exempt.contains(&argument.get_id().as_str());
-        for argument in command.get_arguments().filter(is_for_users) {
+        // The flags that describe the operator get the variables of `kflare run` only from `OperatorSettings`.
+        let finds_operator = command.get_name() != "run"
+            && command.get_arguments().any(|flag| flag.get_id() == "leader_election_id");
+        let is_own = |argument: &&Arg| {
+            let id = argument.get_id().as_str().trim_start_matches("operator_");
+            !finds_operator || crate::flags::operator_flags::variable(id).is_empty()
+        };
+        for argument in command.get_arguments().filter(is_for_users).filter(is_own) {
             assert!(argument.get_env().is_some(), "{} {}", command.get_name(), argument.get_id());
         }
         commands.extend(command.get_subcommands().cloned());
@@ -231,7 +238,8 @@ fn a_command_whose_help_promises_the_flags_of_run_accepts_each() {
 fn a_flag_of_run_describes_the_operator_to_status() {
     let line = read("kflare status --protect-data --controllers=ingress,gateway --log-level debug").unwrap();
     let Command::Status(arguments) = line.command else { panic!("{line:?}") };
-    let settings = crate::cluster::OperatorSettings::of_flags("", &arguments.operator.overrides, "").unwrap();
+    let settings =
+        crate::cluster::OperatorSettings::of_flags(None, &arguments.operator.overrides, "").unwrap();
     assert!(
         settings.flags.ownership.protect_data == Some(true)
             && settings.lacks(crate::flags::Controller::Resources)

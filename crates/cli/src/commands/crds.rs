@@ -103,7 +103,11 @@ fn write_schemas(directory: &Path) -> anyhow::Result<()> {
         choices.push(json!({ "if": condition, "then": { "$ref": name } }));
     }
     write("all.json", json!({ "allOf": choices }))?;
-    eprintln!("Wrote the schemas of {} kinds and all.json to {}.", choices.len(), directory.display());
+    crate::output::tell(&format!(
+        "Wrote the schemas of {} kinds and all.json to {}.\n",
+        choices.len(),
+        directory.display()
+    ));
     Ok(())
 }
 

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Args, Command, FromArgMatches};
 
+use super::operator_flags;
+
 /// The values of flags, by their IDs in clap.
 pub(crate) type Values = BTreeMap<String, Vec<String>>;
 
@@ -14,7 +16,11 @@ pub(crate) type Values = BTreeMap<String, Vec<String>>;
 #[derive(Default)]
 pub struct Overrides {
     pub(crate) command_line: Values,
+    /// Those of the command's own variables.
     pub(crate) environment: Values,
+    /// Those of the variables of `kflare run` that describe an operator. They are not validated, because a shell may have them for
+    /// another program.
+    pub(crate) of_run: Values,
 }
 
 /// Leaves out the values, one of which may be a token.
@@ -42,6 +48,7 @@ impl FromArgMatches for Overrides {
         Ok(Self {
             command_line: values(matches, ValueSource::CommandLine),
             environment: values(matches, ValueSource::EnvVariable),
+            of_run: operator_flags::read_variables(|name| std::env::var(name).ok()),
         })
     }
 

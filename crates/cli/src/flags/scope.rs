@@ -19,6 +19,9 @@ const LABEL_MAX: usize = 63;
 /// The maximum length of a Lease name, which is a DNS-1123 subdomain.
 const SUBDOMAIN_MAX: usize = 253;
 
+pub(crate) const NAMESPACE_SYNTAX: &str = "a namespace name must have at most 63 characters from a-z, 0-9 and -, and must start and \
+                                           end with a letter or digit, for example kflare-system";
+
 /// The flags that say what an operator may read and change.
 #[derive(Args, Debug)]
 pub struct ScopeArguments {
@@ -95,9 +98,7 @@ pub(crate) fn namespace(text: &str) -> Result<String, String> {
     if text.len() <= LABEL_MAX && is_label(text) {
         return Ok(text.to_owned());
     }
-    Err("a namespace name must have at most 63 characters from a-z, 0-9 and -, and must start and end with a letter \
-         or digit, for example kflare-system"
-        .to_owned())
+    Err(NAMESPACE_SYNTAX.to_owned())
 }
 
 /// Validates a Lease name. It is leaked, because the process uses it until it exits.

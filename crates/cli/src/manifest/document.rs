@@ -45,6 +45,14 @@ impl Documents {
         Ok(())
     }
 
+    /// Parses the output of kustomize, whose lines no file has.
+    pub(super) fn parse_rendered(&mut self, source: &str, text: &str) -> Result<(), ManifestError> {
+        let before = self.manifests.len();
+        self.parse(source, text)?;
+        self.manifests[before..].iter_mut().for_each(|manifest| manifest.location.document = 0);
+        Ok(())
+    }
+
     /// Adds the objects of a document that starts at `line`, and gives each warning to the object that it is in.
     fn add_document(
         &mut self,

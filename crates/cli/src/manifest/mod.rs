@@ -25,6 +25,7 @@ pub(crate) use self::admission::Admission;
 use self::document::Documents;
 pub(crate) use self::validation::ValidationError;
 use crate::flags::manifests::ManifestArguments;
+use crate::output::shell::quoted;
 use crate::output::terminal;
 
 /// The maximum length of a kind, namespace or name in a message. Kubernetes allows no longer name.
@@ -38,7 +39,7 @@ pub(crate) const SAMPLES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/
 pub(crate) struct Location {
     /// The path as the user gave it.
     pub(crate) file: String,
-    /// The number of the document in the file, starting at 1.
+    /// The number of the document in the file, starting at 1. It is 0 in the output of kustomize, which is no file.
     pub(crate) document: usize,
     /// The line on which the object or field begins, starting at 1.
     pub(crate) line: usize,
@@ -48,12 +49,17 @@ impl Location {
     /// The location of an object that is deleted because no manifest defines it.
     pub(crate) const PRUNED: Self = Self { file: String::new(), document: 0, line: 0 };
 
+    /// The line, if a file has it.
+    pub(crate) fn line_in_file(&self) -> Option<usize> {
+        (self.document > 0).then_some(self.line)
+    }
+
     /// Formats the location as `FILE:LINE`.
     pub(crate) fn short(&self) -> String {
-        if *self == Self::PRUNED {
-            "(pruned)".to_owned()
-        } else {
-            format!("{}:{}", terminal::escaped(&self.file), self.line)
+        match self.line_in_file() {
+            _ if *self == Self::PRUNED => "(pruned)".to_owned(),
+            Some(line) => format!("{}:{line}", terminal::escaped(&self.file)),
+            None => terminal::escaped(&self.file),
         }
     }
 }
@@ -61,7 +67,10 @@ impl Location {
 impl fmt::Display for Location {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let file = terminal::escaped(&self.file);
-        write!(f, "{file}: document {} (line {})", self.document, self.line)
+        match self.line_in_file() {
+            Some(line) => write!(f, "{file}: document {} (line {line})", self.document),
+            None => f.write_str(&file),
+        }
     }
 }
 
@@ -139,12 +148,14 @@ impl Manifest {
 pub(crate) enum ManifestError {
     #[error("cannot read {}: {}", shown(path), unread(error))]
     Read { path: PathBuf, error: std::io::Error },
-    #[error("cannot read manifests from a URL: pipe them in, as in `curl -fsSL {} | kflare plan -f -`", shown(.0))]
+    #[error("cannot read manifests from a URL: pipe them in, as in `curl -fsSL {} | kflare plan -f -`", quoted(&.0.to_string_lossy()))]
     Url(PathBuf),
     #[error("no objects in {}; check the path, and that the command that generates the manifests succeeded", .0.iter().map(|path| shown(path)).collect::<Vec<_>>().join(", "))]
     NoObjects(Vec<PathBuf>),
     #[error("with {}, the input is larger than 64 MiB: pass less at a time", shown(.0))]
     TooLarge(PathBuf),
+    #[error("{}: line {} has a NUL byte, as if UTF-16 had been appended with PowerShell's >>: save the whole file as UTF-8", terminal::escaped(.0), .1)]
+    Encoding(String, usize),
     #[error("{} contains no .yaml, .yml or .json files; subdirectories are read only with -R", shown(.0))]
     NoFiles(PathBuf),
     #[error("{0}: this is a kustomization: pass its directory with -k instead of -f")]
@@ -197,7 +208,7 @@ pub(crate) fn read(paths: &[PathBuf], more: &ManifestArguments) -> Result<Vec<Ma
     let mut documents = Documents::default();
     if let Some(directory) = &more.kustomize {
         let text = source::kustomized(directory, &mut documents.budget)?;
-        documents.parse(&format!("kustomize {}", directory.display()), &text)?;
+        documents.parse_rendered(&format!("kustomize {}", directory.display()), &text)?;
     }
     for path in paths {
         for file in source::files(path, more.recursive)? {

@@ -88,7 +88,15 @@ fn bounded(input: impl Read, path: &Path, budget: &mut Budget) -> Result<String,
     let mut bytes = Vec::new();
     let left = BYTES_MAX.saturating_sub(budget.bytes);
     budget.bytes += input.take(left as u64 + 1).read_to_end(&mut bytes).map_err(failed(path))?;
-    if budget.bytes > BYTES_MAX { Err(ManifestError::TooLarge(path.to_owned())) } else { Ok(decoded(bytes)) }
+    if budget.bytes > BYTES_MAX {
+        return Err(ManifestError::TooLarge(path.to_owned()));
+    }
+    let text = decoded(bytes);
+    // The YAML parser takes a NUL for the end of its input, and would drop the rest.
+    match text.lines().position(|line| line.contains('\0')) {
+        Some(lines_before) => Err(ManifestError::Encoding(name(path), lines_before + 1)),
+        None => Ok(text),
+    }
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. Invalid bytes become U+FFFD.

@@ -241,3 +241,45 @@ fn a_template_that_is_not_yaml_names_the_tool_that_renders_it() {
     }
     assert_eq!(["to: https://example.com/${1}", "# {{ .Values }}"].map(template_hint), [None, None]);
 }
+
+#[test]
+fn utf16_that_was_appended_to_a_file_is_an_error() {
+    let object = "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n";
+    let appended = format!("---\n{object}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    let path = std::env::temp_dir().join(format!("kflare-{}-appended.yaml", std::process::id()));
+    std::fs::write(&path, [object.as_bytes(), &appended].concat()).unwrap();
+    let found = read_files(std::slice::from_ref(&path));
+    std::fs::remove_file(path).unwrap();
+    let error = found.unwrap_err().to_string();
+    assert!(error.contains("line 4 has a NUL byte, as if UTF-16"), "{error}");
+}
+
+#[test]
+fn the_output_of_kustomize_has_no_lines() {
+    let mut documents = Documents::default();
+    let text = "# Rendered\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: a\n";
+    documents.parse_rendered("kustomize apps", text).unwrap();
+    let location = documents.manifests[0].location_of(["metadata", "name"].into_iter());
+    assert_eq!([location.short(), location.to_string()], ["kustomize apps"; 2]);
+}
+
+#[test]
+fn a_namespace_with_an_invalid_name_is_called_invalid_and_gets_no_command() {
+    let admission = Admission::new(jiff::Timestamp::UNIX_EPOCH).unwrap();
+    let refusal = |namespace: &str| {
+        let text =
+            format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, namespace: {namespace:?}}}\n");
+        admission.apply(&parse("a.yaml", &text).unwrap()[0], None).unwrap_err().to_string()
+    };
+    assert!(refusal("shop").contains("`kubectl create namespace shop`"));
+    for namespace in ["a;touch ran", "Shop", " shop", "a/b", "$(id)", "-n"] {
+        let error = refusal(namespace);
+        assert!(error.contains("metadata.namespace is invalid") && !error.contains("kubectl"), "{error}");
+    }
+}
+
+#[test]
+fn the_url_in_the_suggested_command_is_quoted() {
+    let error = read_files(&["https://example.com/a.yaml?b=1&c=2".into()]).unwrap_err().to_string();
+    assert!(error.contains("curl -fsSL 'https://example.com/a.yaml?b=1&c=2' |"), "{error}");
+}

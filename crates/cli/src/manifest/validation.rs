@@ -10,6 +10,7 @@ use sandbox::kubernetes::{Reason, Status};
 use serde_json::Value;
 
 use super::{Location, Manifest, field, scalar};
+use crate::output::shell::quoted;
 use crate::output::terminal;
 
 /// The text that precedes each unknown field in the API server's message.
@@ -111,9 +112,13 @@ impl ValidationError {
         }
         if status.reason == Reason::NotFound && status.details.kind == "namespaces" {
             let name = &status.details.name;
-            let complaint = format!(
-                "namespace {name} does not exist: create it with `kubectl create namespace {name}`, or add its manifest"
-            );
+            let complaint = match crate::flags::scope::namespace(name) {
+                Ok(valid) if valid == *name => format!(
+                    "namespace {name} does not exist: create it with `kubectl create namespace {}`, or add its manifest",
+                    quoted(name)
+                ),
+                _ => format!("metadata.namespace is invalid: {}", crate::flags::scope::NAMESPACE_SYNTAX),
+            };
             return Self::of_field(manifest, &["metadata", "namespace"], &complaint);
         }
         if status.reason == Reason::RequestEntityTooLarge {
@@ -260,7 +265,9 @@ fn unknown_field(manifest: &Manifest, path: &str) -> (Location, String) {
     let word = field::parts(path).last().unwrap_or(path);
     let hint = match nearest(word, names.iter().map(String::as_str)) {
         Some(name) => format!("did you mean {name}?"),
-        None if names.is_empty() => format!("`kubectl explain {kind} --recursive` lists the fields"),
+        None if names.is_empty() => {
+            format!("`kubectl explain {} --recursive` lists the fields", quoted(kind))
+        }
         None => format!("valid fields: {}", names.join(", ")),
     };
     (manifest.location_of(field::parts(path)), format!("{}: unknown field {path}; {hint}", manifest.title()))

@@ -7,7 +7,7 @@ use inquire::validator::Validation;
 use inquire::{InquireError, Password, PasswordDisplayMode, Select, Text};
 
 use super::page::Page;
-use super::prompt::print;
+use super::prompt::{print, tell};
 use super::terminal::harmless;
 
 /// Checks an answer, and returns its normal form.
@@ -44,7 +44,7 @@ impl Terminal {
             Ok(answer) => Ok(answer),
             Err(InquireError::OperationCanceled | InquireError::OperationInterrupted) => {
                 // The prompt leaves the cursor on its line.
-                eprintln!();
+                tell("\n");
                 bail!("cancelled; nothing was written")
             }
             Err(error) => bail!("cannot ask on this terminal ({error}): {refusal}"),

@@ -15,7 +15,7 @@ pub(crate) mod title;
 pub(crate) use self::format::Format;
 pub(crate) use self::page::{OTHERS_IN_JSON, Page, counted, reason};
 pub(crate) use self::progress::{Progress, ProgressHandle};
-pub(crate) use self::prompt::{confirmed, print};
+pub(crate) use self::prompt::{confirmed, print, tell};
 pub(crate) use self::style::{Style, is_in_context};
 pub(crate) use self::table::{Cell, TableStyle, lines};
 pub(crate) use self::terminal::{Region, Tone, escaped, harmless};

@@ -21,3 +21,8 @@ pub(crate) fn confirmed(question: &str) -> anyhow::Result<bool> {
     io::stdin().read_line(&mut answer).context("cannot read the answer")?;
     Ok(answer.trim() == "yes")
 }
+
+/// Writes to standard error. `eprint!` would panic once that is closed, as in `kflare export 2>&1 | head`.
+pub(crate) fn tell(text: &str) {
+    drop(io::stderr().write_all(text.as_bytes()));
+}

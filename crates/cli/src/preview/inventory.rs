@@ -152,6 +152,12 @@ impl Inventory {
 
     /// Reads a Secret or ConfigMap, or returns `None` if it does not exist.
     pub(crate) async fn input(&self, source: Source, key: &Key) -> Result<Option<Value>, ClusterError> {
+        // No object has such a name, and the validation of its manifest says so.
+        let is_valid =
+            |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte));
+        if !is_valid(&key.namespace) || !is_valid(&key.name) {
+            return Ok(None);
+        }
         let resource = match source {
             Source::ConfigMap => ApiResource::erase::<v1::ConfigMap>(&()),
             Source::Secret => ApiResource::erase::<v1::Secret>(&()),

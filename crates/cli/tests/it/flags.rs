@@ -18,6 +18,10 @@ const HEAD: &str = "\
 
 This page contains the `--help` text of each command. A flag takes precedence over its environment variable, and an
 empty variable counts as unset. Durations use Go syntax: `30s`, `5m`, `1h30m`.
+
+The commands that find the operator take its settings from its Deployment and from their flags. They use the variables of
+`kflare run` only to select an operator (`NAMESPACE`, `LEADER_ELECTION_ID`), to describe one that has no Deployment, or in
+place of a Secret that you may not read. Their output then names those variables.
 ";
 
 #[test]

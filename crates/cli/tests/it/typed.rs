@@ -268,3 +268,58 @@ fn a_sandbox_talks_to_programs_in_json_and_in_yaml() {
         said.out.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_eq!(lines.last().unwrap()["event"], "settled", "{said:?}");
 }
+
+/// The commands, each with arguments that make it fail before its first call.
+fn failing_commands() -> Vec<(clap::Command, String)> {
+    let kflare = <cli::command_line::Cli as clap::CommandFactory>::command();
+    let failing = |command: &clap::Command| {
+        let has = |long| command.get_arguments().any(|flag| flag.get_long() == Some(long));
+        let arguments = match command.get_name() {
+            "sandbox" => "--once -f missing.yaml",
+            "crds" => "--json-schemas /dev/null/schemas",
+            _ if has("cloudflare-api-url") => "--cloudflare-api-url ftp://127.0.0.1",
+            _ => "--unknown",
+        };
+        (command.clone(), format!("{} {arguments}", command.get_name()))
+    };
+    kflare.get_subcommands().map(failing).collect()
+}
+
+#[test]
+fn a_variable_that_another_program_may_own_is_named_by_each_command_that_uses_it() {
+    let of_cloudflare = ["CLOUDFLARE_API_URL", "CLOUDFLARE_ACCOUNT_ID", "CLOUDFLARE_API_TOKEN"];
+    let (desk, mut checked) = (Desk::new("variables"), 0);
+    for (command, line) in failing_commands().into_iter().filter(|(command, _)| command.get_name() != "run") {
+        let variables = command.get_arguments().filter_map(|flag| flag.get_env()?.to_str());
+        for variable in variables.filter(|name| !name.starts_with("KFLARE_") && !of_cloudflare.contains(name))
+        {
+            // An owner ID needs a zone.
+            let names = |value| {
+                let said = desk.call_with(&line, &[("REGISTRY_ZONE", "example.com"), (variable, value)]);
+                said.err.contains(&format!("comes from the variable {variable}."))
+            };
+            assert!(["example.com", "1", "true"].into_iter().any(names), "{line}: {variable}");
+            checked += 1;
+        }
+        // These take the operator's settings from its Deployment, so not even an invalid value gets in their way.
+        if command.get_arguments().any(|flag| flag.get_long() == Some("leader-election-id")) {
+            let shell =
+                ["NAMESPACE", "CLUSTER_NAME", "FAILOVER", "OWNER_ID"].map(|name| (name, "not valid!"));
+            assert_eq!(desk.call_with(&line, &shell).err, desk.call(&line).err, "{line}");
+        }
+    }
+    assert!(checked > 0);
+}
+
+#[test]
+fn no_command_panics_if_standard_error_is_closed() {
+    let desk = Desk::new("closed");
+    let failing = failing_commands().into_iter().map(|(_, line)| (line, 1));
+    for (line, expected) in failing.chain([("crds --json-schemas schemas".to_owned(), 0)]) {
+        let (reader, writer) = std::io::pipe().unwrap();
+        drop(reader);
+        let mut command = Command::new(env!("CARGO_BIN_EXE_kflare"));
+        command.args(line.split(' ')).current_dir(&desk.0).env_clear().env("HOME", &desk.0).stderr(writer);
+        assert_eq!(command.output().unwrap().status.code(), Some(expected), "{line}");
+    }
+}

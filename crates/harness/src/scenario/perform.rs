@@ -149,7 +149,15 @@ fn id_patch(at: &IdField, id: &str) -> Value {
 fn manifests(path: &std::path::Path) -> Result<Vec<Value>, String> {
     let failed = |error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
     let text = text_file::read(path, FILE_BYTES_MAX).map_err(|error| failed(&error))?;
-    serde_saphyr::from_multiple(&text).map_err(|error| failed(&error))
+    documents(&text).map_err(|error| failed(&error))
+}
+
+/// Parses a YAML stream. The size of the file bounds the number of its documents, which the parser would limit to 1,024.
+fn documents(text: &str) -> Result<Vec<Value>, serde_saphyr::Error> {
+    let options = serde_saphyr::options! {
+        budget: serde_saphyr::budget! { max_documents: text.len(), max_events: usize::MAX, max_nodes: usize::MAX },
+    };
+    serde_saphyr::from_multiple_with_options(text, options)
 }
 
 pub(super) fn arm(faults: &Faults, order: &FaultSpec) {
@@ -360,4 +368,12 @@ fn each_record(
         return Err(format!("record {} not found in Cloudflare", record.name));
     }
     found.iter().try_for_each(|(zone, found)| change(zone, text(found, "id")))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_file_may_have_thousands_of_documents() {
+        assert_eq!(super::documents(&"---\nkind: A\n".repeat(5_000)).unwrap().len(), 5_000);
+    }
 }

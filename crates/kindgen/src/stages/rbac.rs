@@ -1,5 +1,6 @@
 //! Generates the RBAC manifests: the operator's ServiceAccount and roles, with a comment that explains each rule, and
 //! ClusterRoles for users: one that extends the built-in `view` role, and one for writing, which an administrator binds.
+//! Also the ServiceAccount for the job of a pull request.
 
 use std::fmt::Write as _;
 
@@ -26,7 +27,69 @@ pub(super) fn files(project: &Project) -> Vec<File> {
         file("rbac/view.yaml", role("ClusterRole", view, &view_rules(project))),
         file("rbac/edit.yaml", role("ClusterRole", edit, &edit_rules(project))),
         file("ingress/rbac.yaml", account(project, &format!("{name}-ingress"), &ingress_rules(project))),
+        file("plan/rbac.yaml", job(project, &format!("{name}-plan"))),
     ]
+}
+
+/// A ServiceAccount for the commands that only read, as in the job of a pull request. It gets no Secret.
+fn job(project: &Project, name: &str) -> String {
+    let texts = |words: &str| words.split(' ').map(str::to_owned).collect();
+    let rule = |why: &str, group: &str, resources: &str, verbs: &str| AccessRule {
+        why: why.to_owned(),
+        groups: vec![group.to_owned()],
+        resources: texts(resources),
+        names: Vec::new(),
+        verbs: texts(verbs),
+        alone: Alone::No,
+    };
+    let rules = [
+        access(project, "List kflare resources".to_owned(), |_| true, &["list"]),
+        rule(
+            "Validate manifests with the cluster's CRDs",
+            "apiextensions.k8s.io",
+            "customresourcedefinitions",
+            "get",
+        ),
+        rule("Find the operator's settings, and cloudflared", "apps", "deployments", "list"),
+        rule(
+            "Read the operator's records of its tunnels and kept objects",
+            "coordination.k8s.io",
+            "leases",
+            "get",
+        ),
+        rule("Read the labels of namespaces, and the identity of the cluster", "", "namespaces", "get list"),
+        rule("Read the code of Workers, and the content of records", "", "configmaps", "get"),
+        rule("Find the backends of routes", "", "services", "list"),
+        rule("Plan Ingresses", "networking.k8s.io", "ingressclasses ingresses", "get list"),
+        rule(
+            "Plan Gateways and their routes",
+            "gateway.networking.k8s.io",
+            "gatewayclasses gateways grpcroutes httproutes referencegrants",
+            "get list",
+        ),
+        rule("Plan DNSPublishers", "externaldns.k8s.io", "dnsendpoints", "list"),
+        rule(
+            "For status and check: see whether backends are ready",
+            "discovery.k8s.io",
+            "endpointslices",
+            "list",
+        ),
+        rule("For status and check: read the Warnings about routes", "events.k8s.io", "events", "list"),
+    ];
+    let account = json!({ "name": name, "namespace": project.manager.namespace });
+    let binding = json!({
+        "apiVersion": format!("{RBAC}/v1"),
+        "kind": "ClusterRoleBinding",
+        "metadata": { "name": name },
+        "roleRef": { "apiGroup": RBAC, "kind": "ClusterRole", "name": name },
+        "subjects": [{ "kind": "ServiceAccount", "name": name, "namespace": project.manager.namespace }],
+    });
+    [
+        yaml::ordered(&json!({ "apiVersion": "v1", "kind": "ServiceAccount", "metadata": account }), ORDER),
+        role("ClusterRole", json!({ "name": name }), &rules),
+        yaml::ordered(&binding, ORDER),
+    ]
+    .join("---\n")
 }
 
 /// The rules of a ServiceAccount.

@@ -170,6 +170,9 @@ pub const REGISTRY_LABEL: &str = "_kflare";
 /// The placeholder for the API token in the sample manifests.
 pub const TOKEN_PLACEHOLDER: &str = "replace-with-an-API-token-of-your-account";
 
+/// The environment variable with the API token of a command's caller.
+pub const TOKEN_VARIABLE: &str = "CLOUDFLARE_API_TOKEN";
+
 /// The field manager for all of kflare's writes.
 pub const FIELD_MANAGER: &str = "kflare";
 /// The reporting controller in kflare's Events.

@@ -3,6 +3,7 @@
 //! Concurrent reconciles share one read, and its result is discarded after a few seconds, so a rotated token takes
 //! effect without a restart. The `plan` crate decides how to handle a missing or malformed token.
 
+pub mod caller;
 pub mod entropy;
 pub mod first_seen;
 pub mod rejected;
@@ -20,6 +21,7 @@ use plan::model::{CredId, Credential, ExistingSecret, Lookup, namespace_owner};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
+use self::caller::{AccountRead, CallerToken};
 use self::first_seen::SeenTokens;
 use crate::cache::object;
 use crate::limits::{SECRET_READ_COALESCE_DELAY, SECRET_READ_REUSE_WINDOW};
@@ -99,13 +101,43 @@ pub struct Credentials {
     recent: Arc<Mutex<BTreeMap<Key, SharedRead>>>,
     /// The tasks that expire entries of `recent`. They are aborted when this struct is dropped.
     expiry_tasks: Mutex<JoinSet<()>>,
+    /// Set for a command.
+    caller: Option<(CallerToken, AccountRead)>,
 }
 
 impl Credentials {
     /// Creates a reader that uses `client`. Without `seen_tokens`, no token counts as new.
     #[must_use]
     pub fn new(client: Client, timeout: Duration, seen_tokens: Option<SeenTokens>) -> Self {
-        Self { client, timeout, seen_tokens, recent: Arc::default(), expiry_tasks: Mutex::default() }
+        let (recent, expiry_tasks) = Default::default();
+        Self { client, timeout, seen_tokens, recent, expiry_tasks, caller: None }
+    }
+
+    /// Uses the caller's token in place of those in forbidden Secrets.
+    #[must_use]
+    pub(crate) fn with_caller(self, caller: CallerToken, read: AccountRead) -> Self {
+        Self { caller: Some((caller, read)), ..self }
+    }
+
+    /// The token of the caller, if this reads for a command.
+    pub(crate) fn caller(&self) -> Option<&CallerToken> {
+        self.caller.as_ref().map(|(caller, _)| caller)
+    }
+
+    /// Returns the API token for the account with this ID, given the read of its Secret, or describes why there is none.
+    pub async fn token(
+        &self,
+        (key, entry): (&Key, &str),
+        account: &str,
+        read: &SecretRead,
+    ) -> (Credential, Option<(CredId, Secret)>) {
+        let (SecretRead::Forbidden(why), Some((caller, read_account))) = (read, &self.caller) else {
+            return credential(key, entry, read);
+        };
+        match Box::pin(caller.for_account(key, account, read_account)).await {
+            Ok(token) => (Credential::Usable(CredId::of_caller()), Some((CredId::of_caller(), token))),
+            Err(advice) => (Credential::Unknown(format!("{why}; {advice}")), None),
+        }
     }
 
     /// Reads a Secret, reusing a recent read only if it started no earlier than `asked`.
@@ -223,8 +255,7 @@ pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<Ex
 }
 
 /// Extracts the API token at data key `entry` from the read of Secret `key`, or describes why there is none.
-#[must_use]
-pub fn credential(key: &Key, entry: &str, read: &SecretRead) -> (Credential, Option<(CredId, Secret)>) {
+fn credential(key: &Key, entry: &str, read: &SecretRead) -> (Credential, Option<(CredId, Secret)>) {
     let entries = match read {
         SecretRead::Missing => return (Credential::SecretMissing(key.clone()), None),
         SecretRead::Forbidden(why) | SecretRead::Unknown(why) => {

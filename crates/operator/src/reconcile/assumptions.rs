@@ -2,6 +2,9 @@
 //!
 //! The operator retries such a read, or learns the truth from its next write. A dry run does neither.
 
+use std::collections::BTreeSet;
+
+use kinds::Key;
 use plan::model::{ReadFault, ReadTarget};
 use plan::shape::inventory::{ObjectList, ensure_permitted};
 use plan::{Lookup, MemberId, Read, ReadResponse, Report, Snapshot};
@@ -23,6 +26,37 @@ impl Context {
                 };
             }
         });
+    }
+
+    /// Replaces the answer if Cloudflare refuses the caller's own token an object's secret. Only an Edit permission reads the
+    /// token of a tunnel, so that refusal says nothing about the operator.
+    pub(super) fn assume_issued(
+        &self,
+        overlay: &Overlay,
+        snapshot: &Snapshot,
+        (read, answer): (&Read, ReadResponse),
+        tokens: &Tokens,
+    ) -> ReadResponse {
+        let is_refused = read.what == ReadTarget::Issued
+            && matches!(&answer, ReadResponse::Failed(ReadFault::Api(error)) if error.may_lack_permission());
+        let caller = self.credentials.caller().zip(tokens.get(&read.cred));
+        let member = read.members.first().and_then(|id| snapshot.members.get(id));
+        let (true, Some(member)) =
+            (is_refused && caller.is_some_and(|(caller, token)| caller.is(token)), member)
+        else {
+            return answer;
+        };
+        let stored = member.kept.values().find_map(|secret| secret.found()?.value.as_ref());
+        // A forbidden Secret has its own note.
+        if member.forbidden_secrets.is_empty() {
+            let assumption = format!(
+                "a read-only token cannot compare the Secret of a {} with Cloudflare, so the plan assumes that it is current",
+                member.kind.name
+            );
+            overlay.predicted(|predicted| predicted.assumptions.insert(assumption));
+        }
+        let value = stored.map_or("unknown".into(), |token| String::from_utf8_lossy(token.expose()));
+        ReadResponse::One(value.into())
     }
 
     /// Records a failed read that holds up no resource, or a list that may be empty only for this token.
@@ -71,9 +105,15 @@ impl Context {
     }
 }
 
-/// Lets a dry run go on without the generated Secrets that its user may not read. The operator may read them.
-pub(super) fn assume_secrets(overlay: &Overlay, snapshot: &mut Snapshot) {
+/// Lets a dry run go on without the Secrets that its user may not read: the generated ones, and the `forbidden` ones that specs
+/// use. The operator may read them.
+pub(super) fn assume_secrets(overlay: &Overlay, snapshot: &mut Snapshot, forbidden: &BTreeSet<Key>) {
     for member in snapshot.members.values_mut() {
+        for key in member.assume_secrets(forbidden) {
+            let assumption =
+                format!("may not read Secret {key}, so the plan assumes that it exists and has no new value");
+            overlay.predicted(|predicted| predicted.assumptions.insert(assumption));
+        }
         for key in &member.forbidden_secrets {
             member.kept.insert(key.clone(), Lookup::Missing);
             let assumption = format!(

@@ -143,11 +143,11 @@ impl Reconcile<'_> {
         let (asked, known) = (gather::asked(slice), &self.tokens);
         let tokens =
             gather::credentials(&mut self.snapshot, users, credentials, kubernetes, asked, known).await;
-        gather::inputs(&mut self.snapshot, kubernetes, &context.shared).await;
+        let forbidden = gather::inputs(&mut self.snapshot, kubernetes, &context.shared).await;
         match context.effects.overlay() {
             Some(overlay) => {
                 self.snapshot.deletions.simulated = Some(overlay.written_ids(&self.snapshot));
-                super::assumptions::assume_secrets(overlay, &mut self.snapshot);
+                super::assumptions::assume_secrets(overlay, &mut self.snapshot, &forbidden);
             }
             None => gather::crd(&mut self.snapshot, kubernetes).await,
         }

@@ -100,6 +100,9 @@ impl ReconcileContext<'_> {
                     cred: flag_token(),
                     token: token.clone(),
                     whose: match context.reloads_token {
+                        true if context.credentials.caller().is_some_and(|caller| caller.has_default_tunnel) => {
+                            "the token from CLOUDFLARE_API_TOKEN".to_owned()
+                        }
                         true => "the default tunnel's token".to_owned(),
                         false => "the token from CLOUDFLARE_API_TOKEN, which kflare reads again only when it is restarted".to_owned(),
                     },

@@ -163,6 +163,8 @@ fn logger<S: Write + 'static>(
     sink: impl Fn() -> S + Send + Sync + 'static,
 ) -> Dispatch {
     let logs = tracing_subscriber::fmt().with_timer(time).with_env_filter(level.filter());
+    // The logger would report a closed standard error with `eprintln!`, which panics then.
+    let logs = logs.log_internal_errors(false);
     // With colours disabled, any control character in a line comes from untrusted input, so all are escaped.
     let logs = logs.with_ansi(false).with_writer(move || Escaping(sink()));
     match format {

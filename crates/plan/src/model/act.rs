@@ -31,6 +31,12 @@ impl CredId {
     pub fn new(secret: &Key, key: &str) -> Self {
         Self(format!("{secret}/{key}").into())
     }
+
+    /// Identifies the token that the caller of a command has given in place of a Secret's.
+    #[must_use]
+    pub fn of_caller() -> Self {
+        Self(format!("the variable {}", kinds::names::TOKEN_VARIABLE).into())
+    }
 }
 
 impl fmt::Display for CredId {

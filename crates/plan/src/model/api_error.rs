@@ -192,6 +192,9 @@ pub(crate) fn is_transient(member: &Member, error: &ApiError) -> bool {
 pub(crate) fn credentials(member: &Member) -> String {
     let account = member.account.found().map(|account| account.metadata.name.clone()).unwrap_or_default();
     let secret = match &member.credential {
+        Credential::Usable(cred) if *cred == super::CredId::of_caller() => {
+            return format!("CloudflareAccount {account} ({cred})");
+        }
         Credential::Usable(cred) => cred.to_string(),
         _ => String::new(),
     };
@@ -258,6 +261,13 @@ fn message(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> String 
     if matches!(error.class(), Class::Unauthorized | Class::Forbidden) {
         let _ = write!(message, " with the token of {}", credentials(member));
         if let Some(permission) = tried.needs.filter(|_| error.may_lack_permission()) {
+            // The operator's token goes on to write, but that of a command's caller never does.
+            let is_of_caller = member.credential == Credential::Usable(super::CredId::of_caller());
+            let permission = if is_of_caller && tried.call == Some(Call::Read) {
+                permission.for_reads()
+            } else {
+                permission
+            };
             let _ =
                 write!(message, "{NEEDS_PERMISSION}{}", member.kind.scoped(permission, &member.object.spec));
             let is_write = tried.call.is_some_and(|call| call != Call::Read);

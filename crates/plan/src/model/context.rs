@@ -290,6 +290,8 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
         let mut desired = Desired::of(kind, spec, &context.parents).map_err(invalid)?;
         if secret_content::applies(member) {
             desired.key = render_key(&secret_content::hide_in_key(member, desired.key_parts.clone()));
+            desired.has_assumed_content =
+                secret_content::secret(member).is_some_and(|data| data.assumed.is_some());
         }
         if kind.traits().has_opaque_content && !member.is_in_teardown() {
             let built = (kind.upload_hooks().upload)(

@@ -26,6 +26,8 @@ pub struct Desired {
     pub rejects_duplicates: bool,
     /// The content, for a kind that is uploaded. Deleting the object does not need it.
     pub upload: Option<Box<Upload>>,
+    /// Whether a record's content is a placeholder for the value of a Secret that a dry run may not read.
+    pub has_assumed_content: bool,
 }
 
 impl Desired {
@@ -39,6 +41,15 @@ impl Desired {
         let (key, loose_key) =
             (render_key(&key_parts), render_key(&(hooks.conversion.loose_key)(&canonical)));
         let rejects_duplicates = (hooks.adoption.rejects_duplicates)(&canonical);
-        Ok(Self { body, canonical, key, key_parts, loose_key, rejects_duplicates, upload: None })
+        Ok(Self {
+            body,
+            canonical,
+            key,
+            key_parts,
+            loose_key,
+            rejects_duplicates,
+            upload: None,
+            has_assumed_content: false,
+        })
     }
 }

@@ -16,6 +16,7 @@ use crate::model::act::{FieldDiff, GENERATED};
 use crate::model::followed::{CONTENT, IGNORES_CONTENT};
 use crate::model::hold::Hold;
 use crate::model::kept_members;
+use crate::model::secret_content::VALUE_FIELDS;
 use crate::model::snapshot::{Member, SYNCED_HASH};
 
 /// Returns the fields whose observed value differs from the desired value. `just_applied` are optional fields that
@@ -46,6 +47,7 @@ pub fn differences(
         let is_cleared = applied.contains(field.name) || field.is_turned_off(&resource.spec);
         let wants = match field.unset {
             _ if field.name == CONTENT && resource.spec[IGNORES_CONTENT] == true => continue,
+            _ if desired.has_assumed_content && VALUE_FIELDS.contains(&field.name) => continue,
             WhenUnset::Kept if !is_set => continue,
             WhenUnset::Unmanaged { .. } if !is_set && !is_cleared => continue,
             WhenUnset::Unmanaged { clear } if !is_set && !field.is_separate_set() => {

@@ -24,7 +24,7 @@ pub(super) const SECRET_KEY_REF: &str = "secretKeyRef";
 const CONTENT: &str = "content";
 
 /// That member, and the one that holds the value split into fields.
-const VALUE_FIELDS: [&str; 2] = [CONTENT, "data"];
+pub(super) const VALUE_FIELDS: [&str; 2] = [CONTENT, "data"];
 
 /// A shorter value is likely to occur in a message by chance, and replacing it would garble the message.
 const REPLACED_BYTES_MIN: usize = 4;

@@ -20,7 +20,7 @@ use crate::model::snapshot::Member;
 use crate::model::{inputs, policy};
 
 /// The status field with the hash of each secret that Cloudflare has, by its place in the body.
-const APPLIED: &str = "appliedSecrets";
+pub(super) const APPLIED: &str = "appliedSecrets";
 
 /// Ends the hash of a secret that Cloudflare returns exactly as it was sent.
 const VERBATIM: &str = "=";
@@ -106,6 +106,10 @@ pub(crate) fn ensure_changeable(member: &Member, diffs: &[FieldDiff]) -> Result<
 fn receipt(member: &Member, secret: &SecretValue) -> Option<String> {
     let is_sent = member.progress.secret.inputs_sent;
     let recorded = member.object.status[APPLIED][&secret.wire].as_str();
+    if secret.is_assumed {
+        let is_current = is_sent || policy::is_observed(member);
+        return recorded.map(str::to_owned).or_else(|| is_current.then(|| secret.hash.clone()));
+    }
     let recorded = recorded
         .filter(|receipt| member.recorded_id() == member.external_id() && receipt.starts_with(&secret.hash));
     let Some(stored) = stored(member, secret.input) else {

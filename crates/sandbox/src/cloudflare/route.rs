@@ -189,7 +189,7 @@ const ROWS: &[Row] = {
         read(CONNECTIONS, tunnel::calls::connections, Some(P::TunnelRead)),
         bare("DELETE", CONNECTIONS, tunnel::calls::clean_up, P::TunnelEdit),
         read(CONNECTOR, tunnel::calls::connector, Some(P::TunnelRead)),
-        read(TUNNEL_TOKEN, tunnel::calls::token, Some(P::TunnelRead)),
+        read(TUNNEL_TOKEN, tunnel::calls::token, Some(P::TunnelEdit)),
         write("POST", TUNNEL_MANAGEMENT, tunnel::calls::management, P::TunnelEdit),
         read(CONFIGURATION, tunnel::configuration::get, Some(P::TunnelRead)),
         write("PUT", CONFIGURATION, tunnel::configuration::put, P::TunnelEdit),

@@ -44,9 +44,9 @@ pub enum Permission {
     DnsEdit,
     /// Purge the cache.
     CachePurge,
-    /// Read tunnels, their configurations and tokens.
+    /// Read tunnels and their configurations.
     TunnelRead,
-    /// Create, configure and delete tunnels.
+    /// Create, configure and delete tunnels, and read their tokens.
     TunnelEdit,
     /// Read the objects in a bucket through the S3 API, which is not simulated.
     BucketItemRead,

@@ -7,6 +7,7 @@
 mod admit;
 mod age;
 mod applying;
+mod authorization;
 mod builtins;
 mod cells;
 mod controllers;

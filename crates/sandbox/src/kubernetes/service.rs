@@ -18,12 +18,12 @@ use http_body_util::{BodyExt, Full, StreamBody};
 use jiff::Timestamp;
 use sha2::{Digest, Sha256};
 
-use super::ApiServer;
 use super::faulty::{self, Act};
 use super::handlers::{Answer, Content};
 use super::present::error_line;
 use super::status::{Reason, Status};
 use super::uri::{self, Query, Routed};
+use super::{ApiServer, authorization};
 use crate::fault::ConnectionReset;
 use crate::request_log::Line;
 use crate::serve::ResponseBody;
@@ -31,6 +31,7 @@ use crate::serve::ResponseBody;
 /// Largest body: `MaxRequestBodyBytes` of the generic API server.
 const BODY_BYTES_MAX: usize = 3 * 1024 * 1024;
 const WARNING: HeaderName = HeaderName::from_static("warning");
+const IMPERSONATE_USER: HeaderName = HeaderName::from_static("impersonate-user");
 const JSON: HeaderValue = HeaderValue::from_static("application/json");
 
 /// One request, read to its end.
@@ -124,8 +125,11 @@ where
         fault: None,
     };
     let fault = server.faults().take(call.verb(), &call.path);
+    let user = text(IMPERSONATE_USER);
+    let forbidden = if user.is_empty() { None } else { authorization::refusal(&server, &user, &call) };
     let act = match fault {
         _ if body.is_none() => Act::Answer(too_large()),
+        _ if let Some(status) = forbidden => Act::Answer(status),
         Some(fault) => faulty::act(fault, call.is_watch(), call.is_write()),
         None => Act::Pass,
     };

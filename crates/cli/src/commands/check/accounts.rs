@@ -7,9 +7,9 @@ use kinds::json::as_text;
 use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
 use kinds::{Key, Resource};
 use operator::cache::object::token_place;
-use operator::credentials::{Credentials, SecretRead};
+use operator::credentials::SecretRead;
 use operator::reader::is_temporary;
-use plan::model::{KeptObject, KeptObjects};
+use plan::model::{Credential, KeptObject, KeptObjects};
 use plan::routing::index::TunnelSource;
 use plan::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use plan::routing::model::{DefaultTunnelAccess, Selection};
@@ -30,6 +30,8 @@ const WRITES: &str = "a read does not prove an Edit permission; `kflare selftest
 
 const RESTART: &str = "the operator uses the token that it read at its start, so restart it if the token was replaced since; \
                        with --token-reload-file, that is not needed";
+
+const FORBIDDEN: &str = "the operator's token is not checked, because you may not read its Secret";
 
 /// How the operator finds the default tunnel.
 #[derive(Clone, Copy)]
@@ -99,6 +101,9 @@ impl Check {
         let mut default_account = None;
         self.operator().problems.iter().for_each(|it| report.add(Verdict::Failed, DEFAULT_TUNNEL, it));
         match default.map(|it| &it.access) {
+            Some(_) if config.caller_token.as_ref().is_some_and(|caller| caller.has_default_tunnel) => {
+                report.add(Verdict::Skipped, DEFAULT_TUNNEL, FORBIDDEN);
+            }
             Some(DefaultTunnelAccess::Given { account, token }) => {
                 let check = TokenCheck::new(DEFAULT_TUNNEL, account, token.clone(), &self.cloudflare, config);
                 if check.is_active(report).await && check.has_account(report, None).await {
@@ -121,8 +126,10 @@ impl Check {
             let (subject, id) =
                 (format!("{} {name}", kind.name), kind.external_id(account).unwrap_or_default());
             let default_tunnel = default_account.take_if(|it| *it == name).and(default_tunnel);
-            let token =
-                self.token(&secret, &key).await.map_err(|why| report.add(Verdict::Failed, &subject, why));
+            let token = self
+                .token(&secret, &key, id)
+                .await
+                .map_err(|(verdict, why)| report.add(verdict, &subject, why));
             let Ok(token) = token else { continue };
             let check = TokenCheck::new(&subject, id, token, &self.cloudflare, config);
             if check.is_active(report).await && check.has_account(report, Some(kind)).await {
@@ -156,23 +163,26 @@ impl Check {
         }
     }
 
-    async fn token(&self, secret: &Key, key: &str) -> Result<Secret, String> {
+    /// Returns the operator's token for the account with this ID, or the line that says why it is not checked.
+    async fn token(&self, secret: &Key, key: &str, account: &str) -> Result<Secret, (Verdict, String)> {
         let secrets =
-            Credentials::new(self.client.clone(), self.operator().config.timings.kubernetes_request, None);
-        match secrets.read(secret, tokio::time::Instant::now()).await {
-            SecretRead::Missing => {
-                Err(format!("Secret {secret} does not exist; create it, or correct the spec"))
-            }
-            SecretRead::Forbidden(why) | SecretRead::Unknown(why) => {
-                Err(format!("not checked: cannot read Secret {secret}: {why}"))
+            operator::reader::credentials(self.client.clone(), &self.cloudflare, &self.operator().config);
+        let read = secrets.read(secret, tokio::time::Instant::now()).await;
+        let problem = match &read {
+            SecretRead::Missing => format!("Secret {secret} does not exist; create it, or correct the spec"),
+            SecretRead::Forbidden(_) | SecretRead::Unknown(_) => {
+                let (Credential::Unknown(why), _) = secrets.token((secret, key), account, &read).await else {
+                    return Err((Verdict::Skipped, FORBIDDEN.to_owned()));
+                };
+                format!("not checked: cannot read Secret {secret}: {why}")
             }
             SecretRead::Found(content) => match content.entries.get(key) {
-                Some(token) => token.clone().map_err(|error| format!("Secret {secret}: {error}")),
-                None => {
-                    Err(format!("Secret {secret} has no key {key}; add it, or name another key in the spec"))
-                }
+                Some(Ok(token)) => return Ok(token.clone()),
+                Some(Err(error)) => format!("Secret {secret}: {error}"),
+                None => format!("Secret {secret} has no key {key}; add it, or name another key in the spec"),
             },
-        }
+        };
+        Err((Verdict::Failed, problem))
     }
 }
 

@@ -18,6 +18,7 @@ use crate::output::format::Format;
 #[derive(Args, Debug)]
 #[command(operator_flags(&["cloudflare_account_id"], EXAMPLES))]
 #[command(mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent command-line flag")]
 pub struct CheckArguments {
     /// The flags that were given.
     #[command(flatten)]
@@ -43,6 +44,10 @@ pub struct CheckArguments {
     /// Print the least token permissions that manifests need, and check nothing
     #[arg(long, env = "KFLARE_PERMISSIONS", value_parser = BoolishValueParser::new())]
     pub permissions: bool,
+
+    /// With --permissions, print those of a token that can only plan the manifests
+    #[arg(long, env = "KFLARE_READ_ONLY", value_parser = BoolishValueParser::new(), requires = "permissions")]
+    pub read_only: bool,
 
     /// Manifests for --permissions: a file, a directory, or - for standard input
     #[arg(long, short, env = "KFLARE_FILENAME", value_name = "PATH")]

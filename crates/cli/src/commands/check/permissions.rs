@@ -5,7 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::as_items;
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
+use kinds::names::routing::{
+    APPLICATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND,
+};
 use kinds::table::{GrantedOn, Permission, Permissions, Scope};
 use kinds::{Key, Kind, Resource, names};
 use plan::model::message::listed;
@@ -31,6 +33,7 @@ const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";
 const ACCOUNT: &str = "the account";
 const ALL_ZONES: &str = "all zones";
 const HOST_ZONES: &str = "the zones of the hosts";
+const PLANS: &str = "a job that only plans";
 const DEFAULT_TUNNEL: &str = "the default tunnel";
 
 /// The classes, Ingresses, Gateways and routes.
@@ -45,11 +48,28 @@ pub(super) struct Needs {
     accounts: BTreeSet<Key>,
     /// The places that are only known as the zone of a host.
     host_zones: BTreeSet<String>,
+    /// Whether these are the needs of one token that only plans, for all accounts.
+    is_for_plans: bool,
 }
 
 impl Needs {
+    /// Returns what the operator needs.
     pub(super) fn of(manifests: &[Manifest], operator: &OperatorArguments) -> anyhow::Result<Self> {
-        let ((resources, routing), mut needs) = (read(manifests)?, Self::default());
+        Self::default().with(manifests, operator)
+    }
+
+    /// Returns what a plan needs: to read all that the operator reads or writes, the account, and the way of each host.
+    pub(super) fn for_plans(manifests: &[Manifest], operator: &OperatorArguments) -> anyhow::Result<Self> {
+        let mut needs = Self { is_for_plans: true, ..Self::default() }.with(manifests, operator)?;
+        let on_the_way = [ZONE, RECORD_KIND, PARAMETERS_KIND, APPLICATION_KIND, POLICY_KIND, GROUP_KIND];
+        for kind in on_the_way.into_iter().chain([account_kind()]).filter_map(kinds::kind) {
+            needs.add(PLANS, kind.permissions.read, false, ALL_ZONES, "every plan");
+        }
+        Ok(needs)
+    }
+
+    fn with(self, manifests: &[Manifest], operator: &OperatorArguments) -> anyhow::Result<Self> {
+        let ((resources, routing), mut needs) = (read(manifests)?, self);
         let is_observed = |it: &Resource| {
             operator.scope.observe_only || forbids_writes(it.annotation(names::MANAGEMENT_POLICY))
         };
@@ -73,7 +93,7 @@ impl Needs {
             {
                 needs.add(&token, permission, false, zone.as_deref().unwrap_or(ALL_ZONES), kind.name);
             }
-            if kind.traits().is_credential {
+            if kind.traits().is_credential && !needs.is_for_plans {
                 needs.notes.insert(format!("for its {}s, the token of {token} also needs Zone: Read and each permission that it grants", kind.name));
             }
             let absent = ancestors(&resources, entry).last().and_then(parent);
@@ -149,7 +169,12 @@ impl Needs {
             }
             GrantedOn::Account => ACCOUNT,
         };
-        let name = if writes { permission.name } else { permission.reads };
+        let name = if writes && !self.is_for_plans { permission.name } else { permission.reads };
+        let token = if self.is_for_plans { PLANS } else { token };
+        if self.is_for_plans && !name.ends_with(": Read") {
+            self.notes.insert(format!("even a read of a {user} needs {name}, so this token cannot plan one"));
+            return;
+        }
         self.needs.entry((token.to_owned(), name.to_owned(), place.to_owned())).or_default().insert(user);
     }
 

@@ -8,6 +8,7 @@ use plan::trace::declared::Routes;
 
 use super::report::{Report, Verdict};
 use crate::cluster::Snapshot;
+use crate::output::shell::quoted;
 use crate::trace;
 
 pub(super) fn check(report: &mut Report, snapshot: &Snapshot) {
@@ -23,10 +24,10 @@ pub(super) fn check(report: &mut Report, snapshot: &Snapshot) {
         let advice = format!(
             "it keeps its paths on host {host:?}, but a new tunnel or cluster would refuse them, because {kind} {holder} holds \
              that host; to share it, run `kubectl -n {} annotate --overwrite {} {} {ALLOWED_NAMESPACES}={}`, or commit that annotation",
-            holder.namespace,
+            quoted(&holder.namespace),
             holder.kind.to_ascii_lowercase(),
-            holder.name,
-            Vec::from_iter(namespaces).join(","),
+            quoted(&holder.name),
+            quoted(&Vec::from_iter(namespaces).join(",")),
             kind = holder.kind,
         );
         report.add(Verdict::Warning, &guest.member().to_string(), advice);

@@ -12,6 +12,7 @@ use super::Check;
 use super::report::{Report, Verdict};
 use crate::cluster::{DEPLOYMENT, Installation, timed_request};
 use crate::flags::Controller;
+use crate::output::shell::quoted;
 
 /// The last lines of a container's output that explain its exit. kflare prints an error and then its fix.
 const EXIT_LINES_SHOWN: usize = 2;
@@ -84,8 +85,9 @@ impl Check {
         let cause = (*wanted == 0).then(|| how_to_scale_up(object).to_owned());
         let cause = cause.or_else(|| condition(object, "ReplicaFailure", "True"));
         let cause = cause.or_else(|| pods.into_iter().flatten().find_map(|pod| pod_problem(&json!(pod))));
-        let cause =
-            cause.unwrap_or_else(|| format!("see `kubectl -n {} describe pod -l {labels}`", key.namespace));
+        let cause = cause.unwrap_or_else(|| {
+            format!("see `kubectl -n {} describe pod -l {}`", quoted(&key.namespace), quoted(&labels))
+        });
         report.add(
             if available == 0 { Verdict::Failed } else { Verdict::Warning },
             subject,

@@ -120,6 +120,7 @@ async fn open(arguments: &ClustersArguments, calls: &Arc<Calls>) -> anyhow::Resu
     let flags = flags
         .with_context(|| format!("{}, and no registry is named: pass --registry-zone", found.summary))?;
     let all = Opened::all(&client, &cloudflare, &found.config, &flags).await.map_err(anyhow::Error::msg)?;
+    found.notes().for_each(|note| crate::output::tell(&format!("Note: {}.\n", harmless(&note))));
     anyhow::ensure!(
         !all.is_empty(),
         "the cluster has no CloudflareAccount and no default tunnel: use --no-cluster"

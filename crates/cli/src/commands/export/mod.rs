@@ -66,7 +66,7 @@ pub(crate) fn execute(arguments: &ExportArguments, calls: &Arc<Calls>) -> anyhow
     let documents = convert::all(&mut inventory, arguments, &progress.handle())?;
     drop(progress);
     if documents.is_empty() {
-        eprint!("{}", summary::problems(&inventory, arguments) + &summary::notes(&inventory.notes));
+        crate::output::tell(&(summary::problems(&inventory, arguments) + &summary::notes(&inventory.notes)));
         let is_account_unread = inventory.unread.iter().any(|it| it.parent.is_none());
         let hint = ": check that --account-id is the ID of an account that the token may read, not of a zone";
         bail!("found nothing to export{}", if is_account_unread { hint } else { "" });
@@ -81,7 +81,7 @@ pub(crate) fn execute(arguments: &ExportArguments, calls: &Arc<Calls>) -> anyhow
             written.context("cannot write to standard output")?;
         }
     }
-    eprint!("{summary}");
+    crate::output::tell(&summary);
     Ok(())
 }
 
@@ -90,7 +90,7 @@ fn print(converted: &Converted) -> anyhow::Result<()> {
         .lock()
         .write_all(converted.manifests.as_bytes())
         .context("cannot write to standard output")?;
-    eprint!("{}", converted.summary);
+    crate::output::tell(&converted.summary);
     Ok(())
 }
 

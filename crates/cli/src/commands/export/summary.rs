@@ -10,6 +10,7 @@ use crate::export::arguments::ExportArguments;
 use crate::export::convert::Document;
 use crate::export::coverage;
 use crate::export::object::{Inventory, PageRules, State, Unread, ZONE};
+use crate::output::shell::quoted;
 use crate::output::terminal::{cut, harmless};
 
 /// The maximum length of a reason, which may quote a whole setting.
@@ -51,10 +52,7 @@ pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &
     }
     out.push_str(&self::notes(&notes));
     let source = match arguments.output.as_ref().map(|directory| directory.display().to_string()) {
-        Some(path) if path.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c)) => {
-            format!("-k {path}")
-        }
-        Some(path) => format!("-k '{}'", harmless(&path).replace('\'', r"'\''")),
+        Some(path) => format!("-k {}", quoted(&path)),
         None => "-f FILE".to_owned(),
     };
     let _ = writeln!(out, "\nNext, check what applying would do: kflare plan {source}");
@@ -158,19 +156,22 @@ fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
 
 /// Prints the commands that create the missing Secrets. Each fails while its variables are not set.
 fn secrets(documents: &[Document], arguments: &ExportArguments) -> String {
-    let namespace = arguments.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
+    let namespace =
+        arguments.namespace.as_ref().map(|name| format!(" -n {}", quoted(name))).unwrap_or_default();
     let command = |(document, (name, keys)): (&Document, &(String, Vec<String>))| {
         // All resources of a kind other than Workers have the same keys, so their variables need the Secret's name.
         let prefix =
             if document.kind.content_routes().is_some() { String::new() } else { format!("{name}_") };
         let literal = |key: &String| {
             format!(
-                " --from-literal={key}=\"${{SECRET_{}:?}}\"",
-                format!("{prefix}{key}").replace(['-', '.'], "_")
+                " --from-literal={}=\"${{SECRET_{}:?}}\"",
+                quoted(key),
+                format!("{prefix}{key}").replace(|letter: char| !letter.is_ascii_alphanumeric(), "_")
             )
         };
         format!(
-            "kubectl{namespace} create secret generic {name}{}",
+            "kubectl{namespace} create secret generic {}{}",
+            quoted(name),
             keys.iter().map(literal).collect::<String>()
         )
     };

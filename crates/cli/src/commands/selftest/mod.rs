@@ -37,7 +37,7 @@ use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::failure::FAILED;
 use crate::flags::cloudflare_url;
-use crate::output::{Format, Progress, ProgressHandle, format, terminal};
+use crate::output::{Format, Progress, ProgressHandle, format, tell, terminal};
 use crate::process::environment::random_number;
 use crate::process::signals::ShutdownSignals;
 
@@ -173,9 +173,4 @@ fn confirm(announcement: &str, yes: bool) -> anyhow::Result<()> {
     io::stdin().read_line(&mut answer).context("cannot read the answer")?;
     ensure!(answer.trim() == "yes", "nothing was changed, because the answer was not 'yes'");
     Ok(())
-}
-
-/// `eprint!` would panic once the terminal or pipe is closed, and so prevent the cleanup.
-fn tell(text: &str) {
-    drop(io::stderr().write_all(text.as_bytes()));
 }

@@ -34,13 +34,7 @@ pub struct UninstallArguments {
     pub keep_records: bool,
 
     /// Default deletion policy of the operator, for the Tunnels that it created for Gateways
-    #[arg(
-        long,
-        hide_short_help = true,
-        env = "DEFAULT_DELETION_POLICY",
-        value_name = "POLICY",
-        default_value = "delete"
-    )]
+    #[arg(long, hide_short_help = true, value_name = "POLICY", default_value = "delete")]
     pub default_deletion_policy: DeletionPolicy,
 
     /// Remove only what belongs to the default tunnel
@@ -60,7 +54,7 @@ pub struct UninstallArguments {
     ///
     /// It contains the Lease and the default tunnel's cloudflared. If it has the operator's Deployment, that supplies the
     /// settings that you do not give as flags.
-    #[arg(long, short, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
+    #[arg(long, short, value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
     pub namespace: String,
 
     /// The flags --kubeconfig and --context.

@@ -61,7 +61,7 @@ pub(super) fn of(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result
             .or_else(|| public(binding, parents, &place))
             .ok_or_else(|| invalid(&place, "has no value; set one"))?;
         if let Some(selector) = selector {
-            let (value, hash) = secret(selector, inputs, &place)?;
+            let (value, hash) = secret(name, selector, inputs, &place)?;
             let member = if wire["type"] == KEY { "key_base64" } else { "text" };
             bound.secrets.push((format!("/bindings/{}/{member}", bound.bindings.len()), value));
             bound.hashes.insert(name.to_owned(), hash);
@@ -109,7 +109,12 @@ fn raw(binding: &Value, place: &str) -> Result<Option<Value>, SpecError> {
 
 /// Returns a Secret's value and its hash. The hash is keyed with the Secret's random UID, so that someone who can read
 /// only the WorkerScript cannot test guesses against it.
-fn secret(selector: &Value, inputs: &Inputs, place: &str) -> Result<(String, String), SpecError> {
+fn secret(
+    binding: &str,
+    selector: &Value,
+    inputs: &Inputs,
+    place: &str,
+) -> Result<(String, String), SpecError> {
     let (name, key) = (text(selector, "name"), text(selector, "key"));
     let data = inputs.get(&(Source::Secret, name.to_owned()));
     let value = data.and_then(|data| Some((data, std::str::from_utf8(data.entries.get(key)?).ok()?)));
@@ -118,7 +123,11 @@ fn secret(selector: &Value, inputs: &Inputs, place: &str) -> Result<(String, Str
             format!("{key} of Secret {name} is not UTF-8 text; encode the value, for example as base64");
         return Err(invalid(&format!("{place}.secretKeyRef"), problem));
     };
-    Ok((value.to_owned(), short_hash([data.metadata.uid.as_bytes(), key.as_bytes(), value.as_bytes()])))
+    let hash = match data.assumed.as_ref().and_then(|hashes| hashes[binding].as_str()) {
+        Some(recorded) => recorded.to_owned(),
+        None => short_hash([data.metadata.uid.as_bytes(), key.as_bytes(), value.as_bytes()]),
+    };
+    Ok((value.to_owned(), hash))
 }
 
 /// Converts any binding other than a secret.

@@ -12,7 +12,11 @@ use crate::upload::{Change, Data, Existing, Inputs, Upload};
 
 fn data(uid: &str, entries: &[(&str, &[u8])]) -> Arc<Data> {
     let entries = entries.iter().map(|(key, value)| ((*key).to_owned(), Arc::from(*value))).collect();
-    Arc::new(Data { metadata: crate::resource::Meta { uid: uid.to_owned(), ..Default::default() }, entries })
+    Arc::new(Data {
+        metadata: crate::resource::Meta { uid: uid.to_owned(), ..Default::default() },
+        entries,
+        assumed: None,
+    })
 }
 
 fn secret(name: &str) -> Value {

@@ -11,7 +11,7 @@ use tokio::time::Instant;
 
 use super::{CacheView, token_place};
 use crate::cache::Cache;
-use crate::credentials::{Credentials, credential};
+use crate::credentials::Credentials;
 
 /// The account and API token for Cloudflare requests.
 #[derive(Clone, Debug)]
@@ -63,10 +63,11 @@ pub fn place(cache: &Cache, kind: &'static Kind, key: &Key) -> Result<AccessSour
 pub async fn access(place: AccessSource, credentials: &Credentials, asked: Instant) -> Result<Access, Hold> {
     let (key, entry) = &place.token;
     let read = credentials.read(key, asked).await;
-    let (credential, found) = credential(key, entry, &read);
+    let (credential, found) = credentials.token((key, entry), &place.account, &read).await;
     usable(&credential)?;
     let (cred, token) =
         found.ok_or_else(|| Hold::new(Reason::APIError, "the token Secret has not been read yet"))?;
-    let whose = format!("the token of CloudflareAccount {} in Secret {key}", place.name);
+    let holder = if cred == CredId::of_caller() { cred.to_string() } else { format!("Secret {key}") };
+    let whose = format!("the token of CloudflareAccount {} in {holder}", place.name);
     Ok(Access { account: place.account, cred, token, whose })
 }

@@ -15,18 +15,22 @@ use plan::publisher::ConfigMaps;
 
 use crate::cache::object::meta;
 use crate::limits::MAX_CONCURRENT_SECRET_READS;
+use crate::reconcile::send::is_forbidden;
 use crate::state::Shared;
 
 /// Adds the inputs of each member to the snapshot, reading each object once. Call it after the tokens have been read.
-pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) {
+/// Returns the Secrets that the API server has forbidden to read.
+pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) -> BTreeSet<Key> {
     let wanted: BTreeSet<(Source, Key)> = snapshot.members.values().flat_map(needed).collect();
     let read = |(source, key): (Source, Key)| async move {
-        let data = read_current(client, shared, source, &key).await;
-        ((source, key), data)
+        let read = read_current(client, shared, source, &key).await;
+        ((source, key), read)
     };
-    let found: BTreeMap<(Source, Key), Lookup<Arc<Data>>> =
+    let found: BTreeMap<(Source, Key), InputRead> =
         futures::stream::iter(wanted).map(read).buffered(MAX_CONCURRENT_SECRET_READS).collect().await;
-    let data = |source, key: &Key| found.get(&(source, key.clone())).cloned().unwrap_or_default();
+    let data = |source, key: &Key| {
+        found.get(&(source, key.clone())).map(|read| read.data.clone()).unwrap_or_default()
+    };
     for member in snapshot.members.values_mut() {
         if member.kind.lifecycle == Lifecycle::Publishing {
             let config_maps = ConfigMaps::parse(&member.object, |key| data(Source::ConfigMap, key));
@@ -36,6 +40,21 @@ pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) {
         for (source, key) in needed(member) {
             member.inputs.insert((source, key.name.to_string()), data(source, &key));
         }
+    }
+    let forbidden =
+        found.into_iter().filter(|((source, _), read)| *source == Source::Secret && read.is_forbidden);
+    forbidden.map(|((_, key), _)| key).collect()
+}
+
+/// The outcome of reading a ConfigMap or Secret.
+struct InputRead {
+    data: Lookup<Arc<Data>>,
+    is_forbidden: bool,
+}
+
+impl InputRead {
+    fn unknown(why: &str) -> Self {
+        Self { data: Lookup::Unknown(why.to_owned()), is_forbidden: false }
     }
 }
 
@@ -51,23 +70,28 @@ fn needed(member: &Member) -> Vec<(Source, Key)> {
     inputs.flat_map(|input| input.targets(&member.object).map(|(_, key)| (input.source, key))).collect()
 }
 
-async fn read_current(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lookup<Arc<Data>> {
+async fn read_current(client: &Client, shared: &Shared, source: Source, key: &Key) -> InputRead {
     if shared.lock().cache.scope.for_routing().excludes(&key.namespace) {
-        return Lookup::Unknown("--watch-namespaces does not list its namespace".to_owned());
+        return InputRead::unknown("--watch-namespaces does not list its namespace");
     }
-    match read_input(client, source, key).await {
+    let read = fetch(client, source, key).await;
+    match &read.data {
         // Uploading what a lagging proxy or cache returned would roll the object back until its next change.
         Lookup::Found(data)
             if shared.lock().cache.is_superseded(source, key, &data.metadata.resource_version) =>
         {
-            Lookup::Unknown("it has changed since the version that was read".to_owned())
+            InputRead::unknown("it has changed since the version that was read")
         }
-        other => other,
+        _ => read,
     }
 }
 
 /// Reads one ConfigMap or Secret.
 pub async fn read_input(client: &Client, source: Source, key: &Key) -> Lookup<Arc<Data>> {
+    fetch(client, source, key).await.data
+}
+
+async fn fetch(client: &Client, source: Source, key: &Key) -> InputRead {
     let (client, namespace, name) = (client.clone(), &key.namespace, &key.name);
     let found = match source {
         Source::ConfigMap => {
@@ -75,22 +99,24 @@ pub async fn read_input(client: &Client, source: Source, key: &Key) -> Lookup<Ar
         }
         Source::Secret => Api::namespaced(client, namespace).get_opt(name).await.map(|it| it.map(of_secret)),
     };
-    match found {
+    let is_forbidden = found.as_ref().is_err_and(is_forbidden);
+    let data = match found {
         Ok(Some(data)) => Lookup::Found(Arc::new(data)),
         Ok(None) => Lookup::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
         Err(kube::Error::Api(status)) => Lookup::Unknown(status.message.clone()),
         Err(_) => Lookup::Unknown("no valid response from the Kubernetes API server".to_owned()),
-    }
+    };
+    InputRead { data, is_forbidden }
 }
 
 fn of_config_map(object: ConfigMap) -> Data {
     let texts = object.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes().into()));
     let binaries = object.binary_data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    Data { metadata: meta(object.metadata), entries: texts.chain(binaries).collect() }
+    Data { metadata: meta(object.metadata), entries: texts.chain(binaries).collect(), assumed: None }
 }
 
 fn of_secret(object: Secret) -> Data {
     let entries = object.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    Data { metadata: meta(object.metadata), entries: entries.collect() }
+    Data { metadata: meta(object.metadata), entries: entries.collect(), assumed: None }
 }

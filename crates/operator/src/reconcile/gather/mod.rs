@@ -36,7 +36,7 @@ pub use self::inputs::{inputs, read_input};
 pub use self::route_hosts::route_hosts;
 use self::view::{CacheView, has_foreign_parent};
 use crate::cache::{Cache, object};
-use crate::credentials::{Credentials, SecretRead, Tokens, credential, kept as kept_as};
+use crate::credentials::{Credentials, SecretRead, Tokens, kept as kept_as};
 use crate::limits::{CHAIN_MAX, MAX_CONCURRENT_SECRET_READS};
 use crate::queue::{Due, Slice, triggers};
 use crate::state::State;
@@ -283,26 +283,12 @@ pub async fn credentials(
     };
     let reads: BTreeMap<Key, SecretRead> =
         futures::stream::iter(secrets).map(read).buffered(MAX_CONCURRENT_SECRET_READS).collect().await;
-    let facts = |key: Key| async move {
-        let secret = secret_metadata(client, &key).await;
-        (key, secret)
-    };
-    // Secrets that were read for their token already include their metadata.
-    let unread = protected.iter().filter(|key| !reads.contains_key(*key)).cloned();
-    let mut facts: BTreeMap<Key, Lookup<Resource>> = futures::stream::iter(unread.collect::<Vec<_>>())
-        .map(facts)
-        .buffered(MAX_CONCURRENT_SECRET_READS)
-        .collect()
-        .await;
-    facts.extend(
-        reads
-            .iter()
-            .filter(|(key, _)| protected.contains(*key))
-            .map(|(key, read)| (key.clone(), read.metadata())),
-    );
+    let facts = protected_secrets(protected, &reads, credentials, client).await;
     let mut tokens = Tokens::new();
     for (id, member) in &mut snapshot.members {
-        if let Some((found, token)) = places.get(id).and_then(|place| credential_at(place, known, &reads)) {
+        if let Some(place) = places.get(id)
+            && let Some((found, token)) = credential_at(member, place, credentials, known, &reads).await
+        {
             member.credential = found;
             member.has_placeholder =
                 token.as_ref().is_some_and(|(_, token)| token.is(names::TOKEN_PLACEHOLDER));
@@ -322,6 +308,30 @@ pub async fn credentials(
         }
     }
     tokens
+}
+
+/// Returns the metadata of the Secrets that accounts protect from deletion.
+async fn protected_secrets(
+    keys: BTreeSet<Key>,
+    reads: &BTreeMap<Key, SecretRead>,
+    credentials: &Credentials,
+    client: &Client,
+) -> BTreeMap<Key, Lookup<Resource>> {
+    // A finalizer is all that depends on it, so a command plans none where its caller may not look.
+    let forbidden = |why: &str| match credentials.caller() {
+        Some(_) => Lookup::Missing,
+        None => Lookup::Unknown(why.to_owned()),
+    };
+    let read = |key: Key| async move {
+        // A Secret that was read for its token already includes its metadata.
+        let secret = match reads.get(&key) {
+            Some(SecretRead::Forbidden(why)) => forbidden(why),
+            Some(read) => read.metadata(),
+            None => secret_metadata(client, &key, forbidden).await,
+        };
+        (key, secret)
+    };
+    futures::stream::iter(keys).map(read).buffered(MAX_CONCURRENT_SECRET_READS).collect().await
 }
 
 fn add_kept_secrets(member: &mut Member, reads: &BTreeMap<Key, SecretRead>) {
@@ -347,16 +357,19 @@ fn kept_secrets(member: &Member) -> impl Iterator<Item = Key> + use<> {
 }
 
 /// Looks up the token at a Secret key, first in the known tokens and then in the Secrets just read.
-fn credential_at(
+async fn credential_at(
+    member: &Member,
     (key, entry): &(Key, String),
+    credentials: &Credentials,
     known: &Tokens,
     reads: &BTreeMap<Key, SecretRead>,
 ) -> Option<(Credential, Option<(CredId, Secret)>)> {
     let cred = CredId::new(key, entry);
-    match known.get(&cred) {
-        Some(token) => Some((Credential::Usable(cred.clone()), Some((cred, token.clone())))),
-        None => reads.get(key).map(|read| credential(key, entry, read)),
+    if let Some(token) = known.get(&cred) {
+        return Some((Credential::Usable(cred.clone()), Some((cred, token.clone()))));
     }
+    let account = context::account_of(member).unwrap_or_default();
+    Some(credentials.token((key, entry), account, reads.get(key)?).await)
 }
 
 /// Returns the latest time at which a member of the slice was queued. A read that starts after it is fresh enough for
@@ -392,7 +405,11 @@ fn needs_token(member: &mut Member, (key, entry): &(Key, String)) -> bool {
     needs_token
 }
 
-async fn secret_metadata(client: &Client, key: &Key) -> Lookup<Resource> {
+async fn secret_metadata(
+    client: &Client,
+    key: &Key,
+    forbidden: impl Fn(&str) -> Lookup<Resource>,
+) -> Lookup<Resource> {
     let api: Api<v1::Secret> = Api::namespaced(client.clone(), &key.namespace);
     match api.get_metadata_opt(&key.name).await {
         Ok(Some(secret)) => {
@@ -400,6 +417,9 @@ async fn secret_metadata(client: &Client, key: &Key) -> Lookup<Resource> {
             Lookup::Found(Resource { metadata, ..Resource::default() })
         }
         Ok(None) => Lookup::Missing,
+        Err(kube::Error::Api(status)) if status.code == http::StatusCode::FORBIDDEN => {
+            forbidden(&status.message)
+        }
         Err(kube::Error::Api(status)) => Lookup::Unknown(status.message.clone()),
         Err(_) => Lookup::Unknown("no valid response from the Kubernetes API server".to_owned()),
     }

@@ -234,7 +234,9 @@ fn adopt_named(
 
 /// Whether a candidate has the member's key. A content that another updater owns tells nothing.
 fn is_described(ApplyTask { member, context, desired, .. }: &ApplyTask<'_>, object: &Value) -> bool {
-    member.object.spec[IGNORES_CONTENT] == true || full_key(member, object, &context.parents) == desired.key
+    member.object.spec[IGNORES_CONTENT] == true
+        || desired.has_assumed_content
+        || full_key(member, object, &context.parents) == desired.key
 }
 
 fn adopt_by_key<'t>(

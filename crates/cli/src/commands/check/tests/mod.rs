@@ -1,5 +1,6 @@
 //! Tests `kflare check` against the in-memory Kubernetes and Cloudflare APIs.
 
+pub(crate) mod job;
 mod kept;
 mod lists;
 mod permissions;

@@ -80,7 +80,7 @@ fn the_demo_and_the_scenario_option_have_the_defaults_of_the_program() {
 
 #[test]
 fn a_plan_without_an_operator_has_the_defaults_of_the_program() {
-    let assumed = OperatorSettings::of_flags("kflare-system", &Overrides::default(), "").unwrap();
+    let assumed = OperatorSettings::of_flags(None, &Overrides::default(), "").unwrap();
     assert_eq!(format!("{:?}", assumed.flags), format!("{:?}", parse(&[])));
 }
 

@@ -72,7 +72,7 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
         let world = World::starting_at(operator::clock::now(), options)
             .context("cannot set up the simulated cluster")?;
         for note in setup::load(&world, &mut manifests, arguments.plan.into(), &progress)? {
-            progress.suspend(|| eprintln!("Note: {}.", terminal::harmless(&note)));
+            progress.suspend(|| crate::output::tell(&format!("Note: {}.\n", terminal::harmless(&note))));
         }
         if arguments.no_operator {
             // An operator that is started separately keeps its Lease in this namespace.

@@ -20,7 +20,7 @@ use super::lookup;
 use crate::cloudflare::calls::Calls;
 use crate::cluster::{Installation, Secrets, Snapshot};
 use crate::flags::cloudflare_url;
-use crate::output::{Page, Progress, ProgressHandle, format, print};
+use crate::output::{Page, Progress, ProgressHandle, format, harmless, print, tell};
 use crate::trace;
 
 const UNSEEN: &str = "cannot see the logins that were made or changed there";
@@ -61,6 +61,7 @@ pub(super) async fn show(
     let cluster = arguments.cluster.context_name().unwrap_or(server);
     let report = UserReport { cluster, ..report(&snapshot, dashboard, address, request).await? };
     drop(progress);
+    snapshot.installation.notes().for_each(|note| tell(&format!("Note: {}.\n", harmless(&note))));
     print(&match arguments.output {
         Format::Json => serde_json::to_string_pretty(&report)? + "\n",
         Format::Yaml => format::yaml(&serde_json::to_value(&report)?)?,
