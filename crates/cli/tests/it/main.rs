@@ -25,6 +25,8 @@ mod repository;
 mod scenarios;
 mod secrets;
 mod simulation;
+mod suggestions;
 mod takeover;
 mod told;
 mod typed;
+mod workflow;
