@@ -140,8 +140,8 @@ async fn reading_and_writing_need_their_permissions() {
     ] {
         let token = Token::all(ACCOUNT).with_permissions(permissions.clone());
         assert!(scene.cloudflare.set_token(super::SECRET, token));
-        for part in ["", "/token", "/connections"] {
-            assert_eq!(scene.get(&format!("{tunnel}{part}")).await.status, read, "{permissions:?} {part}");
+        for (part, status) in [("", read), ("/connections", read), ("/token", write)] {
+            assert_eq!(scene.get(&format!("{tunnel}{part}")).await.status, status, "{permissions:?} {part}");
         }
         assert_eq!(scene.get(&tunnels()).await.text.contains("web"), read == 200, "{permissions:?}");
         let got = scene.ask("PATCH", &tunnel, json!({ "name": "web" })).await;

@@ -254,3 +254,17 @@ fn a_secret_with_an_invalid_name_is_called_invalid() {
         }
     });
 }
+
+#[test]
+fn a_read_only_token_plans_a_new_secret_for_a_tunnel_whose_token_it_cannot_read() {
+    in_world(Options::default(), async |world| {
+        let tunnel = include_str!("../../../../../../deploy/samples/tunnel.yaml");
+        apply(world, tunnel);
+        run(world).await;
+        world.cloudflare.add_token(READ_ONLY, token_for_plans(tunnel, &[]));
+        let mut moved = manifest::parse("", tunnel).unwrap().remove(0).object;
+        moved["spec"]["credentialsSecretRef"] = json!({ "name": "moved" });
+        let (code, text) = plan_as_job(world, "", &moved.to_string()).await;
+        assert!(code == ExitCode::from(CHANGES) && text.contains("to Secret default/moved"), "{text}");
+    });
+}
