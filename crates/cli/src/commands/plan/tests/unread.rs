@@ -417,6 +417,8 @@ fn a_plan_says_when_the_token_may_not_see_what_it_would_create_or_leave_open() {
                   Not checked: whether this affects any Zone (the token may not read them)
                   Not checked: what serves web.example.com (the token sees no zone for it)
 
+            Note: cannot compare AccessApplication default/web with its manifest in the cluster: cannot read the team name with the token of CloudflareAccount main (Secret kflare-system/cloudflare-token/CF_API_TOKEN), which needs the permission "Access: Organizations, Identity Providers, and Groups: Read" on the account: Authentication error (10000).
+
             Visitors
             ! web.example.com becomes public
                   no Access application covers it
