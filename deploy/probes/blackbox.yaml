@@ -9,7 +9,8 @@ data:
       # Success means that a request passed Cloudflare and got past Access.
       kflare:
         prober: http
-        timeout: 10s
+        # cloudflared answers 502 only after it has tried to connect for 30 seconds.
+        timeout: 40s
         http:
           # A tenant could redirect the exporter into the cluster.
           follow_redirects: false

@@ -11,7 +11,8 @@ spec:
     url: kflare-blackbox.monitoring.svc:9115 # CHANGE: the exporter's Service and namespace
   module: kflare
   interval: 60s
-  scrapeTimeout: 15s
+  # It must be longer than the module's timeout, which it also limits.
+  scrapeTimeout: 45s
   targets:
     ingress:
       namespaceSelector: {any: true}

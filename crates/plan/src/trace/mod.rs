@@ -100,7 +100,7 @@ pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Tra
 pub use self::services::Slice;
 pub use self::site::SeenSite;
 pub use self::summary::{HostState, Summary};
-pub use self::targets::{Promise, Skip, Target, Targets};
+pub use self::targets::{Promise, Skip, Target, Targets, is_public_name};
 pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{
     Direction, Edit, Effect, Moment, PersonChange, Question, Unjudged, VisitorChange, VisitorsView,

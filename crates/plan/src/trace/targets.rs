@@ -129,6 +129,14 @@ impl Targets<'_> {
         self.facts.covering(host).any(|(_, named)| named.https.is_some())
     }
 
+    /// Whether a Worker, a Pages project or a bucket answers at a path, so that no server can be down behind Cloudflare's cache.
+    #[must_use]
+    pub fn ends_at_cloudflare(self, host: &str, path: &str) -> bool {
+        let mut domains = self.facts.hosts.get(host).into_iter().flat_map(|named| &named.domains);
+        domains.any(|domain| domain.is_attached)
+            || follow(self.facts, host, Some(path)).paths.iter().any(|trace| trace.end == End::Worker)
+    }
+
     /// Says what a stranger should meet at a path.
     #[must_use]
     pub fn promise(self, host: &str, path: &str) -> Promise {
@@ -160,6 +168,15 @@ impl Targets<'_> {
             if is_public { (Entry::Public, Access::Public) } else { UNKNOWN }
         })
     }
+}
+
+/// Whether the internet's DNS can have a name. It has none for `localhost`, `web.apps.svc` or `nas.home.arpa`.
+#[must_use]
+pub fn is_public_name(name: &str) -> bool {
+    let name = name.trim_end_matches('.');
+    name.rsplit('.').next() != Some("arpa")
+        && name.contains('.')
+        && psl::suffix(name.as_bytes()).is_some_and(|suffix| suffix.is_known())
 }
 
 /// `path` is the text that the paths of the trace start with.

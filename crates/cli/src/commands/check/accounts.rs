@@ -82,6 +82,19 @@ struct Served<'r> {
 }
 
 impl Check {
+    /// Checks the token that the flags give the default tunnel.
+    async fn default_token(&self, report: &mut Report, served: Served<'_>, check: &TokenCheck) {
+        let (config, routes) = (&self.operator().config, served.routes);
+        if check.is_active(report).await && check.has_account(report, None).await {
+            served.check(report, check).await;
+            let own_zone = config.registry.as_ref().map(|registry| registry.zone.as_str());
+            check.ignored_registry(report, routes, own_zone).await;
+        }
+        if self.operator().deployment.is_some() && config.token_reload_file.is_none() {
+            report.add(Verdict::Skipped, DEFAULT_TUNNEL, RESTART);
+        }
+    }
+
     pub(super) async fn accounts(
         &self,
         report: &mut Report,
@@ -105,17 +118,9 @@ impl Check {
                 report.add(Verdict::Skipped, DEFAULT_TUNNEL, FORBIDDEN);
             }
             Some(DefaultTunnelAccess::Given { account, token }) => {
+                let served = Served { account: None, default_tunnel, resources, routes, used, is_sandbox };
                 let check = TokenCheck::new(DEFAULT_TUNNEL, account, token.clone(), &self.cloudflare, config);
-                if check.is_active(report).await && check.has_account(report, None).await {
-                    Served { account: None, default_tunnel, resources, routes, used, is_sandbox }
-                        .check(report, &check)
-                        .await;
-                    let own_zone = config.registry.as_ref().map(|registry| registry.zone.as_str());
-                    check.ignored_registry(report, routes, own_zone).await;
-                }
-                if self.operator().deployment.is_some() && config.token_reload_file.is_none() {
-                    report.add(Verdict::Skipped, DEFAULT_TUNNEL, RESTART);
-                }
+                self.default_token(report, served, &check).await;
             }
             Some(DefaultTunnelAccess::Account(name)) => default_account = Some(name),
             Some(DefaultTunnelAccess::Unsaid) | None => {}

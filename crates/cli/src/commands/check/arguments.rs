@@ -31,8 +31,8 @@ pub struct CheckArguments {
     #[arg(long, env = "KFLARE_VISIT", value_parser = BoolishValueParser::new())]
     pub visit: bool,
 
-    /// With --visit, request only these hosts
-    #[arg(value_name = "HOST", value_parser = HostParser)]
+    /// With --visit, request only these hosts (separated by spaces or commas)
+    #[arg(value_name = "HOST", value_delimiter = ',', value_parser = HostParser)]
     pub hosts: Vec<String>,
 
     /// Check only the token in CLOUDFLARE_API_TOKEN
@@ -88,7 +88,8 @@ impl TypedValueParser for HostParser {
     /// Unlike clap's own error, this one does not repeat the value, because a pasted URL can contain a password or token.
     fn parse_ref(&self, command: &Command, _: Option<&Arg>, value: &OsStr) -> Result<String, clap::Error> {
         let text = value.to_string_lossy();
-        let host = text.split_once("://").map_or(&*text, |(_, rest)| rest).trim_end_matches('/');
+        let text = text.trim();
+        let host = text.split_once("://").map_or(text, |(_, rest)| rest).trim_end_matches('/');
         match domain_name::parse(host) {
             Ok(host) if !host.contains(['/', ':', '@', '?', '#']) => Ok(host),
             _ => {

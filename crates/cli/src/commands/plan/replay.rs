@@ -1,11 +1,11 @@
 //! Lets the dry runs of one plan share Cloudflare's responses, so that they see the same state and no read is sent twice.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
 use http::header::AUTHORIZATION;
-use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
+use http::{HeaderValue, Method, Request, Response, StatusCode};
 use operator::Transport;
 use tower::ServiceExt;
 use tower::util::BoxCloneSyncService;
@@ -17,7 +17,7 @@ pub(super) struct Replay(Arc<Mutex<Recorded>>);
 #[derive(Default)]
 struct Recorded {
     /// By address and token.
-    responses: HashMap<(Uri, Option<HeaderValue>), (StatusCode, Bytes)>,
+    responses: BTreeMap<(String, Option<HeaderValue>), (StatusCode, Bytes)>,
     sent: usize,
 }
 
@@ -34,7 +34,7 @@ impl Replay {
             let (replay, cloudflare) = (replay.clone(), cloudflare.clone());
             async move {
                 let is_read = request.method() == Method::GET;
-                let key = (request.uri().clone(), request.headers().get(AUTHORIZATION).cloned());
+                let key = (request.uri().to_string(), request.headers().get(AUTHORIZATION).cloned());
                 let known = replay.lock().responses.get(&key).cloned();
                 if is_read && let Some((status, body)) = known {
                     // The headers described the rate limit at an earlier time.

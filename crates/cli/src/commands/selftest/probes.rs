@@ -177,13 +177,18 @@ pub(super) const PROBES: &[Probe] = &[
             NEW_TUNNEL,
             (
                 "PUT /accounts/{account}/cfd_tunnel/{id}/configurations",
-                r#"{"config": {"ingress": [{"service": "http_status:404"}]}}"#,
+                r#"{"config": {"ingress": [{"service": "http_status:503", "originRequest": {"httpHostHeader": "kflare.invalid"}}]}}"#,
             ),
             ("GET /accounts/{account}/cfd_tunnel/{id}/configurations", ""),
         ],
-        checks: &[("tunnel-source", "writing rules makes a local tunnel remotely managed", |responses| {
-            responses[2]["source"] == "cloudflare"
-        })],
+        checks: &[
+            ("tunnel-source", "writing rules makes a local tunnel remotely managed", |responses| {
+                responses[2]["source"] == "cloudflare"
+            }),
+            ("status-rule-header", "a rule with a fixed status keeps its httpHostHeader", |responses| {
+                responses[2]["config"]["ingress"][0]["originRequest"]["httpHostHeader"] == "kflare.invalid"
+            }),
+        ],
     },
     Probe {
         kind: "BulkRedirectList",

@@ -6,6 +6,7 @@ use plan::trace::Promise;
 use url::Url;
 
 use super::client::{Client, Failure, Head};
+use super::faults::{host_error, is_unreachable};
 use super::resolver::Unresolved;
 use crate::commands::check::report::Verdict;
 use crate::output::terminal::{cut, escaped};
@@ -29,11 +30,15 @@ enum Answer {
     NotFromEdge,
     Challenge,
     StoppedByAccess,
+    /// An error that Cloudflare reports about the host, with its cause.
+    HostError(&'static str),
     ServerError,
     FromCache,
     GotIn,
     /// Its target, if that is a valid URL.
     Redirect(Option<Url>),
+    /// A redirect to this URL, which no stranger reaches.
+    DeadEnd(Url),
     Other,
 }
 
@@ -60,10 +65,18 @@ impl Head {
                 Answer::StoppedByAccess
             }
             401 | 403 if self.headers.contains_key("cf-access-domain") => Answer::StoppedByAccess,
+            400.. if let Some(cause) = self.header("cf-error-type").as_deref().and_then(host_error) => {
+                Answer::HostError(cause)
+            }
             500.. => Answer::ServerError,
             200..300 if is_cached => Answer::FromCache,
             200..300 => Answer::GotIn,
-            status if REDIRECTS.contains(&status) => Answer::Redirect(target),
+            status if REDIRECTS.contains(&status) => match target {
+                Some(target) if is_unreachable(&target, url.host_str().unwrap_or_default()) => {
+                    Answer::DeadEnd(target)
+                }
+                target => Answer::Redirect(target),
+            },
             _ => Answer::Other,
         }
     }
@@ -103,11 +116,13 @@ struct Chain {
     lacks_query: bool,
 }
 
-/// Visits a URL. `promise` says what the manifests promise at a path of its host.
+/// Visits a URL. `promise` says what the manifests promise at a path of its host. `ends_at_cloudflare` says that the URL has no
+/// server behind the cache.
 pub(super) async fn visit(
     client: &Client,
     first: &Url,
     promise: impl Fn(&str) -> Promise,
+    ends_at_cloudflare: impl Fn(&str) -> bool,
 ) -> (Verdict, String) {
     let promise_at = |url: &Url| promise(&percent_decode_str(url.path()).decode_utf8_lossy());
     let mut chain = Chain { requested: Vec::new(), lacks_cookie: false, lacks_query: false };
@@ -127,7 +142,11 @@ pub(super) async fn visit(
         };
         chain.requested.push(url.clone());
         chain.lacks_cookie |= head.headers.contains_key(SET_COOKIE);
-        let answer = head.answer(&url);
+        let answer = match head.answer(&url) {
+            // A Worker's static assets always come from the cache.
+            Answer::FromCache if ends_at_cloudflare(url.path()) => Answer::GotIn,
+            answer => answer,
+        };
         if let Answer::Redirect(Some(target)) = &answer
             && chain.may_follow(target)
         {
@@ -160,6 +179,10 @@ pub(super) async fn visit_plain(client: &Client, url: &Url) -> (Verdict, String)
         }
         Answer::Challenge => {
             (Verdict::Skipped, "unknown, because Cloudflare answers with a challenge; try it in a browser")
+        }
+        Answer::HostError(cause) => (Verdict::Failed, cause),
+        Answer::DeadEnd(target) => {
+            return (Verdict::Failed, format!("{} ({})", dead_end(&target), head.evidence()));
         }
         Answer::Redirect(Some(target)) if target.scheme() == "https" => {
             (Verdict::Passed, "plain HTTP is redirected to HTTPS")
@@ -203,6 +226,8 @@ impl Chain {
             (Answer::StoppedByAccess, _) => {
                 (Passed, "Access stops strangers; nothing behind the login was tested")
             }
+            (Answer::HostError(cause), _) => (Failed, *cause),
+            (Answer::DeadEnd(target), _) => return (Failed, dead_end(target)),
             (Answer::ServerError, _) if head.status == 500 && self.lacks_query => {
                 (Skipped, "unknown, because the error may come from leaving out the redirect's query")
             }
@@ -266,18 +291,23 @@ impl Chain {
     }
 }
 
-fn server_error(head: &Head) -> &'static str {
-    match (head.status, head.header("cf-error-type").as_deref()) {
-        (530, Some("1033")) => "the tunnel has no connection",
-        (530, Some("1016")) => "the origin does not resolve",
-        (530, _) => "the tunnel has no connection, or the origin does not resolve",
-        (502, _) => {
+fn dead_end(target: &Url) -> String {
+    format!(
+        "it redirects to {}, which no visitor can reach; set the application's public URL",
+        shown(bare(target).as_str())
+    )
+}
+
+const fn server_error(head: &Head) -> &'static str {
+    match head.status {
+        530 => "the tunnel has no connection, or the origin does not resolve",
+        502 => {
             "the backend does not answer; check its Pods, the Service's targetPort, the protocol and NetworkPolicies"
         }
-        (503, _) => {
+        503 => {
             "the route lacks its Service or its login, the tunnel has no rules, or the application is unavailable"
         }
-        (520..=526, _) => "Cloudflare cannot reach the origin, or does not accept its answer",
+        520..=526 => "Cloudflare cannot reach the origin, or does not accept its answer",
         _ => "the application or its rule answers with an error",
     }
 }

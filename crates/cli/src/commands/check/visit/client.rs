@@ -30,7 +30,7 @@ const AGENT: &str = concat!("kflare/", env!("CARGO_PKG_VERSION"));
 const PAUSE: Duration = Duration::from_millis(200);
 
 /// The time for one request. cloudflared answers 502 once it has tried to connect for 30 seconds.
-const TIMEOUT: Duration = Duration::from_secs(40);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(40);
 
 /// The head of a response.
 pub(super) struct Head {

@@ -5,6 +5,7 @@
 
 mod answers;
 mod client;
+mod faults;
 mod resolver;
 #[cfg(test)]
 mod tests;
@@ -48,7 +49,9 @@ impl Visits {
             let (verdict, text) = if url.scheme() == "http" {
                 answers::visit_plain(&self.client, &url).await
             } else {
-                answers::visit(&self.client, &url, |path| targets.promise(host, path)).await
+                let promise = |path: &str| targets.promise(host, path);
+                answers::visit(&self.client, &url, promise, |path| targets.ends_at_cloudflare(host, path))
+                    .await
             };
             (verdict, format!("{url}: {text}"))
         };

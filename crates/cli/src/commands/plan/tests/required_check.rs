@@ -19,6 +19,8 @@ const N8N: &str = include_str!("../../../../../../deploy/recipes/n8n.yaml");
 const N8N_PATHS: &str =
     "n8n.example.com/webhook\nn8n.example.com/webhook-waiting # for forms, too\nn8n.example.com/form*\n";
 
+type IsDenied = fn(&str) -> bool;
+
 /// Runs `test` in a cluster that has the operator's Deployment, and serves these manifests.
 pub(super) fn installed(manifests: &str, test: impl AsyncFnOnce(&mut World)) {
     with_options("gateway=on", "apply ../load_balancer/zone.yaml", async |runner| {
@@ -213,7 +215,7 @@ fn a_route_of_another_installation_is_not_judged() {
 fn what_the_job_may_not_read_fails_only_the_edits_that_may_affect_a_host() {
     installed("", async |world| {
         let service = WEB.split("---").next().unwrap().replace("name: http", "name: other");
-        let gates: [(fn(&str) -> bool, &str); 4] = [
+        let gates: [(IsDenied, &str); 4] = [
             (|path| path.ends_with("/ingressclasses"), "ingressclasses"),
             (|path| path.ends_with("/ingresses"), "ingresses"),
             (|path| path.ends_with("/deployments"), "default tunnel"),

@@ -151,7 +151,7 @@ fn visit(dns: Dns, server: Server, is_proxy: bool) -> (Verdict, String, String) 
         };
         let url = root();
         tokio::select! {
-            result = answers::visit(&client, &url, |_| Promise::Public) => result,
+            result = answers::visit(&client, &url, |_| Promise::Public, |_| false) => result,
             never = serving => never,
         }
     });

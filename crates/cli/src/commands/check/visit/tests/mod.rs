@@ -52,7 +52,7 @@ fn root() -> Url {
 fn visit(pages: &[(&str, &str)], promise: impl Fn(&str) -> Promise) -> (Verdict, String, usize) {
     simulate(async {
         let (client, requests) = edge(pages);
-        let (verdict, text) = answers::visit(&client, &root(), promise).await;
+        let (verdict, text) = answers::visit(&client, &root(), promise, |_| false).await;
         let count = requests.lock().unwrap().len();
         (verdict, text, count)
     })
@@ -93,6 +93,21 @@ fn each_answer_proves_only_what_the_table_says() {
         ("301\nlocation: https://b.example.com/", Passed, Warning),
         ("301\nlocation: http://a.example.com/", Passed, Warning),
         ("301\nlocation: https://a.example.com:8443/", Passed, Warning),
+        ("302\nlocation: http://localhost:3000/login", Failed, Failed),
+        ("302\nlocation: http://web.apps.svc.cluster.local:8080/", Failed, Failed),
+        ("302\nlocation: http://web.apps.svc/", Failed, Failed),
+        ("302\nlocation: http://grafana/", Failed, Failed),
+        ("302\nlocation: https://nas.home.arpa/", Failed, Failed),
+        ("302\nlocation: //10.0.0.7/", Failed, Failed),
+        ("302\nlocation: http://0.0.0.0:8080/", Failed, Failed),
+        ("302\nlocation: http://[::1]/", Failed, Failed),
+        ("302\nlocation: https://a.example.com:3000/", Failed, Failed),
+        ("302\nlocation: https://id.example.org:3000/", Passed, Warning),
+        ("403\ncf-error-type: 1000", Failed, Failed),
+        ("409\ncf-error-type: 1001", Failed, Failed),
+        ("403\ncf-error-type: 1014", Failed, Failed),
+        ("403\ncf-error-type: 1020", Skipped, Warning),
+        ("429\ncf-error-type: 1015", Skipped, Warning),
         ("302", Skipped, Warning),
         ("401\nwww-authenticate: Basic", Skipped, Warning),
         ("403", Skipped, Warning),
@@ -105,6 +120,43 @@ fn each_answer_proves_only_what_the_table_says() {
             assert!(text.contains(&format!("({}", &head[..3])), "{text}");
         }
     }
+}
+
+#[test]
+fn a_redirect_that_no_visitor_can_follow_is_named() {
+    let (_, text, _) =
+        visit(&[("/", "302\nlocation: http://localhost:3000/login?key=secret")], |_| Promise::Public);
+    assert!(text.contains("to http://localhost:3000/login, ") && text.contains("public URL"), "{text}");
+}
+
+#[test]
+fn the_cache_confirms_a_site_that_has_no_server() {
+    let (client, _) = edge(&[("/", "200\ncf-cache-status: HIT")]);
+    let url = root();
+    let (verdict, _) = simulate(answers::visit(&client, &url, |_| Promise::Public, |_| true)).unwrap();
+    assert_eq!(verdict, Passed);
+}
+
+#[test]
+fn the_probes_wait_as_long_as_a_visit() {
+    let seconds = |file: &str, key: &str| {
+        let value = file.lines().find_map(|line| line.trim().strip_prefix(key)).unwrap();
+        value.strip_suffix('s').unwrap().parse::<u64>().unwrap()
+    };
+    let probe = include_str!("../../../../../../../deploy/probes/probe.yaml");
+    let module = seconds(include_str!("../../../../../../../deploy/probes/blackbox.yaml"), "timeout: ");
+    let (scrape, interval) = (seconds(probe, "scrapeTimeout: "), seconds(probe, "interval: "));
+    assert!(client::TIMEOUT.as_secs() <= module && module < scrape && scrape <= interval);
+}
+
+#[test]
+fn hosts_may_be_separated_by_commas() {
+    use clap::Parser;
+
+    use crate::command_line::{Cli, Command};
+    let line = Cli::try_parse_from(["kflare", "check", "--visit", "a.example.com, b.example.com"]).unwrap();
+    let Command::Check(arguments) = line.command else { panic!("another command") };
+    assert_eq!(arguments.hosts, ["a.example.com", "b.example.com"]);
 }
 
 #[test]
@@ -154,7 +206,7 @@ fn five_redirects_are_followed_at_five_requests_a_second_and_without_credentials
     pages.push(("/", "302\nlocation: https://user:password@a.example.com/1"));
     simulate(async {
         let ((client, requests), url) = (edge(&pages), root());
-        let visit = || answers::visit(&client, &url, |_| Promise::Public);
+        let visit = || answers::visit(&client, &url, |_| Promise::Public, |_| false);
         let ((verdict, text), _) = tokio::join!(visit(), visit());
         assert!(verdict == Skipped && text.contains("it redirects to https://a.example.com/6 "), "{text}");
         let requests = requests.lock().unwrap();
@@ -172,7 +224,7 @@ fn five_redirects_are_followed_at_five_requests_a_second_and_without_credentials
 fn no_answer_within_forty_seconds_is_unknown() {
     simulate(async {
         let began = Instant::now();
-        let (verdict, _) = answers::visit(&edge(&[]).0, &root(), |_| Promise::Login).await;
+        let (verdict, _) = answers::visit(&edge(&[]).0, &root(), |_| Promise::Login, |_| false).await;
         assert_eq!((verdict, began.elapsed().as_secs()), (Skipped, 40));
     })
     .unwrap();
