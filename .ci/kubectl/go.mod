@@ -1,6 +1,6 @@
 module kubectl
 
-go 1.24.0
+go 1.27.0
 
 require (
 	k8s.io/client-go v0.34.3

@@ -1,6 +1,6 @@
 module kflare.dev/kflare/testing/kube-apiserver
 
-go 1.26.0
+go 1.27.0
 
 require (
 	go.etcd.io/etcd/server/v3 v3.7.3

@@ -121,8 +121,6 @@ fn chosen(names: &str, only: Option<&str>) -> anyhow::Result<Vec<String>> {
 fn build(root: &Path) -> anyhow::Result<PathBuf> {
     println!("building the targets");
     let status = product::cargo(root)
-        // The usual wrapper trades speed for compile time, and a fuzzer needs the speed.
-        .env("RUSTC_WRAPPER", "")
         .env("RUSTC_WORKSPACE_WRAPPER", root.join(HOME).join(INSTRUMENTED))
         .args(["build", "--quiet", "--locked", "--workspace", "--features", "fuzz/engine", "--bin", "fuzz"])
         .args(["--config", UNOPTIMISED])

@@ -87,6 +87,8 @@ enum Chore {
 }
 
 fn main() -> ExitCode {
+    #[expect(deprecated, reason = "ring, as in the operator: see `operator::tls`")]
+    rustls::crypto::ring::default_provider().install_default().expect("no other provider is installed");
     let arguments = Arguments::parse();
     let (root, build) = (root(), arguments.build());
     let done = match arguments.chore {

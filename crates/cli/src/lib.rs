@@ -18,3 +18,6 @@ pub mod output;
 mod preview;
 pub mod process;
 mod trace;
+
+// Cargo.toml says why these are dependencies.
+use {getrandom as _, heck as _};

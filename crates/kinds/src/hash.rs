@@ -13,7 +13,7 @@ pub(crate) fn hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
         hasher.update((piece.len() as u64).to_be_bytes());
         hasher.update(piece);
     }
-    format!("{:x}", hasher.finalize())
+    hex::encode(hasher.finalize())
 }
 
 /// Returns the first 64 bits of that hash.

@@ -28,6 +28,7 @@ pub mod routing;
 pub mod state;
 pub mod telemetry;
 pub mod timings;
+pub mod tls;
 pub mod watch;
 
 pub use clock::Clock;

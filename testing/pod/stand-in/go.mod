@@ -1,3 +1,3 @@
 module kflare.dev/testing/stand-in
 
-go 1.26
+go 1.27.0

@@ -53,8 +53,6 @@ struct Count {
 
 /// Runs the programs one after the other and fails when one of them found something.
 pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
-    // Only an error that somebody else was first could come of it.
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let programs = if options.only.is_empty() { Program::ALL.to_vec() } else { options.only.clone() };
     for program in &programs {
         program.find_tools()?;

@@ -75,8 +75,6 @@ struct Run {
 
 /// Runs everything and fails when a difference has no explanation.
 pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
-    // Only an error that somebody else was first could come of it.
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let kflare = product::given_or_built(root, build, options.kflare.as_deref())?;
     let kube_apiserver = servers::build(root, servers::Version::Newest)?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;

@@ -86,7 +86,7 @@ fn a_context_without_its_cluster_says_which() {
 #[test]
 fn a_proxy_is_for_what_is_neither_here_nor_excepted() {
     let environment =
-        Matcher::builder().all("http://proxy.example:3128").no("cluster.internal,10.0.0.0/8").build();
+        Matcher::builder().all("http://proxy.example:3128").no("cluster.internal,10.0.0.0/8").build_lossy();
     let direct = |server: &str| is_direct(&server.parse().unwrap(), &environment);
     assert!(!direct("https://cluster.example:6443"));
     for server in [

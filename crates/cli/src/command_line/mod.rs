@@ -110,10 +110,9 @@ impl Command {
 }
 
 /// Parses the command line, runs the command and returns its exit code.
-#[must_use]
 pub fn main() -> ExitCode {
     // Both HTTP clients take the process's default provider; without one the first TLS connection panics.
-    if rustls::crypto::ring::default_provider().install_default().is_err() {
+    if operator::tls::provider().install_default().is_err() {
         return failed(&anyhow::anyhow!("another TLS provider is already installed: please report this"));
     }
     let line = match command_line() {

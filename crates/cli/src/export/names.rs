@@ -111,7 +111,7 @@ fn candidates(object: &Object, parent: &Object) -> Vec<String> {
 
 /// Hashes what identifies an object in its account.
 fn hash(object: &Object) -> String {
-    format!("{:x}", Sha256::digest(format!("{}/{}{}", object.list.parent, object.id(), object.partition())))
+    hex::encode(Sha256::digest(format!("{}/{}{}", object.list.parent, object.id(), object.partition())))
 }
 
 /// Joins the letters and digits of some texts with hyphens, in lower case.

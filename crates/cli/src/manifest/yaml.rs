@@ -40,7 +40,7 @@ pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessa
             let (parser, anchors) = (Parser::new_from_str(&text), BTreeMap::new());
             let mut builder =
                 Builder { text: &text, parser, budget: &mut spent, anchors, warnings: Vec::new(), line: 1 };
-            match builder.document() {
+            match builder.next_value(0) {
                 Err(Problem::Syntax(error)) => error,
                 Err(Problem::Other(said)) => return Err(LineMessage { line: Some(builder.line), said }),
                 Ok(value) => {
@@ -76,38 +76,47 @@ struct Builder<'t, 'b> {
 }
 
 impl<'t> Builder<'t, '_> {
-    /// Returns the next event that starts or ends a value.
-    fn next(&mut self) -> Result<Event<'t>, Problem> {
+    /// Returns the event that starts the next value, or `None` at the end of a list, a mapping or the document.
+    fn next(&mut self) -> Result<Option<Event<'t>>, Problem> {
         while let Some(event) = self.parser.next_event() {
             let (event, span) = event.map_err(Problem::Syntax)?;
-            if event.is_node() || matches!(event, Event::SequenceEnd | Event::MappingEnd | Event::DocumentEnd)
-            {
+            if matches!(
+                event,
+                Event::SequenceEnd { .. } | Event::MappingEnd { .. } | Event::DocumentEnd { .. }
+            ) {
                 self.line = span.start.line();
-                let is_quoted = matches!(event, Event::Scalar(_, ScalarStyle::DoubleQuoted, ..));
+                break;
+            }
+            if event.is_node() {
+                self.line = span.start.line();
+                let is_quoted =
+                    matches!(event, Event::Scalar { style: ScalarStyle::DoubleQuoted { .. }, .. });
                 if is_quoted && span.slice(self.text).is_some_and(has_escaped_slash) {
                     return Err(Problem::Other(
                         r"kubectl does not accept the escape \/: write / instead".to_owned(),
                     ));
                 }
-                return Ok(event);
+                return Ok(Some(event));
             }
         }
-        Ok(Event::StreamEnd)
+        Ok(None)
     }
 
-    fn document(&mut self) -> Result<Value, Problem> {
-        let first = self.next()?;
-        self.value(first, 0)
+    fn next_value(&mut self, depth: usize) -> Result<Value, Problem> {
+        match self.next()? {
+            Some(event) => self.value(event, depth),
+            None => Ok(Value::Null),
+        }
     }
 
     fn value(&mut self, event: Event<'t>, depth: usize) -> Result<Value, Problem> {
         self.budget.node(depth)?;
         let anchor = event.anchor_id();
         let value = match event {
-            Event::Scalar(text, style, _, tag) => self.scalar(&text, style, tag.as_deref())?,
-            Event::SequenceStart(..) => self.sequence(depth + 1)?,
-            Event::MappingStart(..) => self.mapping(depth + 1)?,
-            Event::Alias(id) => {
+            Event::Scalar { value: text, style, tag, .. } => self.scalar(&text, style, tag.as_deref())?,
+            Event::SequenceStart { .. } => self.sequence(depth + 1)?,
+            Event::MappingStart { .. } => self.mapping(depth + 1)?,
+            Event::Alias { anchor_id: id, .. } => {
                 let problem = "an alias (*) refers to a value that contains it: write out the value instead";
                 let value = self.anchors.get(&id).ok_or_else(|| Problem::Other(problem.to_owned()))?;
                 charge_copy(self.budget, value, depth)?;
@@ -128,7 +137,7 @@ impl<'t> Builder<'t, '_> {
         let resolved =
             || scalar::resolve(text).ok_or_else(|| invalid("is not a finite number: put it in quotes"));
         let is_of_type = match tag.map(|tag| tag.suffix_in_namespace("tag:yaml.org,2002:")) {
-            None if style == ScalarStyle::Plain => |_: &Value| true,
+            None if matches!(style, ScalarStyle::Plain { .. }) => |_: &Value| true,
             Some(Some(name)) if name == "int" => |value: &Value| value.is_i64() || value.is_u64(),
             Some(Some(name)) if name == "float" => Value::is_number,
             Some(Some(name)) if name == "bool" => Value::is_boolean,
@@ -153,22 +162,16 @@ impl<'t> Builder<'t, '_> {
 
     fn sequence(&mut self, depth: usize) -> Result<Value, Problem> {
         let mut items = Vec::new();
-        loop {
-            match self.next()? {
-                event if event.is_node() => items.push(self.value(event, depth)?),
-                _ => return Ok(Value::Array(items)),
-            }
+        while let Some(event) = self.next()? {
+            items.push(self.value(event, depth)?);
         }
+        Ok(Value::Array(items))
     }
 
     fn mapping(&mut self, depth: usize) -> Result<Value, Problem> {
         let (mut members, mut has_merged) = (Map::new(), false);
-        loop {
-            let event = self.next()?;
-            if !event.is_node() {
-                return Ok(Value::Object(members));
-            }
-            let is_merge = event.scalar() == Some(("<<", ScalarStyle::Plain));
+        while let Some(event) = self.next()? {
+            let is_merge = matches!(event.scalar(), Some(("<<", ScalarStyle::Plain { .. })));
             let key = match self.value(event, depth)? {
                 Value::String(key) => key,
                 key @ (Value::Bool(_) | Value::Number(_)) => key.to_string(),
@@ -182,11 +185,11 @@ impl<'t> Builder<'t, '_> {
             if !has_merged && members.contains_key(&key) {
                 self.warn(twice(&key));
             }
-            let event = self.next()?;
-            let value = self.value(event, depth)?;
+            let value = self.next_value(depth)?;
             has_merged |= is_merge;
             if is_merge { merge(&mut members, value)? } else { drop(members.insert(key, value)) }
         }
+        Ok(Value::Object(members))
     }
 
     fn warn(&mut self, said: String) {
@@ -230,9 +233,9 @@ pub(super) fn lines_of_items(text: &str) -> Vec<usize> {
             lines.push(span.start.line());
         }
         match event {
-            Event::SequenceStart(..) | Event::MappingStart(..) => depth += 1,
-            Event::SequenceEnd | Event::MappingEnd => depth = depth.saturating_sub(1),
-            Event::Scalar(text, ..) if depth == 1 => top_key = Some(text),
+            Event::SequenceStart { .. } | Event::MappingStart { .. } => depth += 1,
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => depth = depth.saturating_sub(1),
+            Event::Scalar { value: text, .. } if depth == 1 => top_key = Some(text),
             _ => {}
         }
     }

@@ -1,7 +1,5 @@
 //! Implements the scenario words for the rules of a zone's phases: keys that name a resource, and the order check.
 
-use std::fmt::Write;
-
 use sandbox::cloudflare::Cloudflare;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -14,11 +12,7 @@ const REF_BYTES: usize = 16;
 /// The documented ref of a resource's rule. It is computed here again, so that tests do not share a mistake in it.
 pub(crate) fn resource_ref(kind: &str, namespace: &str, name: &str) -> String {
     let hash = Sha256::digest(format!("{kind}/{namespace}/{name}"));
-    hash.iter().take(REF_BYTES).fold("kflare-".to_owned(), |mut text, byte| {
-        // Writing to a string cannot fail.
-        let _ = write!(text, "{byte:02x}");
-        text
-    })
+    format!("kflare-{}", hex::encode(&hash[..REF_BYTES]))
 }
 
 /// The ref that a key stands for: that of the resource `KIND/NAME` or `NAMESPACE/KIND/NAME`, or the key itself.

@@ -38,7 +38,7 @@ pub(crate) fn state(api: &Cloudflare, secret: &Value) -> &'static str {
 /// The API token that a Secret holds, provided that any S3 keys in it are those of that token.
 pub(crate) fn api_token(api: &Cloudflare, secret: &Value) -> Option<Value> {
     let entry = |key: &str| STANDARD.decode(secret["data"][key].as_str()?).ok();
-    let hash = format!("{:x}", Sha256::digest(entry("CF_API_TOKEN")?));
+    let hash = hex::encode(Sha256::digest(entry("CF_API_TOKEN")?));
     let token = api.objects_of("api-token").into_iter().find(|it| it.json["s3_secret"] == hash)?;
     let keys = [entry("AWS_ACCESS_KEY_ID"), entry("AWS_SECRET_ACCESS_KEY")];
     (keys == [None, None] || keys == [Some(token.id.into_bytes()), Some(hash.into_bytes())])

@@ -21,6 +21,7 @@ mod tests;
 
 pub use address::AddressError;
 pub use configuration::Configuration;
+pub(crate) use expression::unicode::is_printable;
 pub use expression::{EXPRESSION_BYTES_MAX, ExpressionError, PathExpression};
 pub use hidden::{HiddenRule, hidden_rules};
 pub use hostname::{check_hostname, host_header_problem};

@@ -42,10 +42,10 @@ fn is_credential(name: &str, value: &str) -> bool {
 /// Whether an expression spells a credential out, instead of copying it from the request.
 fn has_credential(name: &str, expression: &str) -> bool {
     let parts = Vec::from_iter(expression.split('"'));
-    parts.chunks_exact(2).any(|pair| match pair {
-        [before, text] => !before.ends_with('[') && !text.ends_with(' ') && is_credential(name, text),
-        _ => false,
-    })
+    let (pairs, _) = parts.as_chunks();
+    pairs
+        .iter()
+        .any(|[before, text]| !before.ends_with('[') && !text.ends_with(' ') && is_credential(name, text))
 }
 
 /// A credential in a header.

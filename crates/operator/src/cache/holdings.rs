@@ -76,7 +76,7 @@ impl Cache {
         Holdings {
             recorded,
             targets,
-            unsettled: Some(unsettled).filter(|_| self.is_synced() && self.unlisted.is_empty()),
+            unsettled: (self.is_synced() && self.unlisted.is_empty()).then_some(unsettled),
             ..Holdings::default()
         }
     }

@@ -34,7 +34,7 @@ impl Entropy {
     pub fn secret(&self) -> Option<Value> {
         let mut bytes = [0; SECRET_BYTES];
         match self {
-            Self::System => rustls::crypto::ring::default_provider().secure_random.fill(&mut bytes).ok()?,
+            Self::System => crate::tls::provider().secure_random.fill(&mut bytes).ok()?,
             Self::Seeded(state) => {
                 for word in bytes.chunks_mut(size_of::<u64>()) {
                     word.copy_from_slice(&splitmix(state.fetch_add(1, Ordering::Relaxed)).to_le_bytes());

@@ -85,7 +85,7 @@ impl Certificate {
         key: PrivateKeyDer<'static>,
         directory: Option<PathBuf>,
     ) -> Result<Self, CertificateError> {
-        let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+        let config = ServerConfig::builder_with_provider(Arc::new(crate::tls::provider()))
             .with_safe_default_protocol_versions()
             .and_then(|builder| builder.with_no_client_auth().with_single_cert(chain.clone(), key));
         let mut config = config.map_err(|error| match error {

@@ -54,7 +54,7 @@ impl fmt::Display for TokenHash {
 
 /// Returns the SHA-256 hash of `bytes` in hexadecimal.
 pub(super) fn hex(bytes: &[u8]) -> String {
-    Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(Sha256::digest(bytes))
 }
 
 pub(super) fn resource_version(object: &Value) -> Option<&str> {

@@ -31,7 +31,7 @@ pub fn name(host: &str, zone: &str, hashed: bool) -> String {
 
 fn hashed_name(host: &str, zone: &str) -> String {
     let hash = Sha256::digest(host.as_bytes());
-    let hex: String = hash.iter().take(HASH_BYTES).map(|byte| format!("{byte:02x}")).collect();
+    let hex = hex::encode(&hash[..HASH_BYTES]);
     format!("{MARK_PREFIX}{hex}.{zone}")
 }
 

@@ -140,7 +140,7 @@ impl Patch {
         let value = self.value.as_ref()?.expose();
         match placeholder.as_str()? {
             HIDDEN => Some(value.to_vec()),
-            HIDDEN_HASH => Some(format!("{:x}", Sha256::digest(value)).into_bytes()),
+            HIDDEN_HASH => Some(hex::encode(Sha256::digest(value)).into_bytes()),
             _ => None,
         }
     }

@@ -84,12 +84,12 @@ pub(crate) fn blank_keys(text: &str) -> Vec<BlankKey> {
         let key = last_scalar.take();
         match event {
             // The parser puts a `~` where a value is missing.
-            Event::Scalar(value, ScalarStyle::Plain, ..)
+            Event::Scalar { value, style: ScalarStyle::Plain { .. }, .. }
                 if value == "~" && span.slice(&text) != Some("~") =>
             {
                 blank.extend(key);
             }
-            Event::Scalar(value, ..) => {
+            Event::Scalar { value, .. } => {
                 let rest = span.end.byte_offset().and_then(|end| text.get(end..)).unwrap_or_default();
                 last_scalar = Some(BlankKey {
                     key: value.into_owned(),
@@ -98,8 +98,8 @@ pub(crate) fn blank_keys(text: &str) -> Vec<BlankKey> {
                     has_colon: rest.trim_start().starts_with(':'),
                 });
             }
-            Event::SequenceStart(..) | Event::MappingStart(..) => depth += 1,
-            Event::SequenceEnd | Event::MappingEnd => depth = depth.saturating_sub(1),
+            Event::SequenceStart { .. } | Event::MappingStart { .. } => depth += 1,
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => depth = depth.saturating_sub(1),
             other if other.is_node() => {}
             // A comment can stand between a key and its value.
             _ => last_scalar = key,

@@ -200,13 +200,7 @@ pub(super) fn digest_of(parts: &[&[u8]]) -> String {
     for part in parts {
         hash.update(part);
     }
-    let mut text = String::with_capacity(64);
-    for byte in hash.finalize() {
-        for digit in [byte >> 4, byte & 15] {
-            text.push(char::from_digit(u32::from(digit), 16).unwrap_or('0'));
-        }
-    }
-    text
+    hex::encode(hash.finalize())
 }
 
 /// RFC 3339 in UTC with microseconds (cloudflare API docs: timestamps).

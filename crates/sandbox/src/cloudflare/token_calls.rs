@@ -278,7 +278,7 @@ pub(super) fn change(
 
 #[expect(clippy::unnecessary_wraps, reason = "other tokens have none")]
 fn s3_secret(secret: &str) -> Option<String> {
-    Some(format!("{:x}", Sha256::digest(secret)))
+    Some(hex::encode(Sha256::digest(secret)))
 }
 
 /// A new secret for the same token.

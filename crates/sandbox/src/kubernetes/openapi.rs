@@ -59,8 +59,7 @@ fn index(registry: &Registry) -> Value {
             let root = root(&group, &version);
             let Ok(document) = document(registry, &group, &version) else { continue };
             // Clients keep a document for as long as its hash stays the same.
-            let digest = Sha256::digest(document.to_string());
-            let hash: String = digest.iter().map(|byte| format!("{byte:02X}")).collect();
+            let hash = hex::encode_upper(Sha256::digest(document.to_string()));
             let url = format!("/openapi/v3/{root}?hash={hash}");
             paths.insert(root, json!({ "serverRelativeURL": url }));
         }

@@ -176,7 +176,7 @@ fn digest(body: &[u8]) -> String {
     if body.is_empty() {
         return String::new();
     }
-    Sha256::digest(body).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(&Sha256::digest(body)[..8])
 }
 
 /// Carries a request out as far as a fault lets it. `None`: it is never answered.
@@ -329,7 +329,7 @@ fn respond(answer: Answer) -> Response<ResponseBody> {
 fn warn(response: &mut Response<ResponseBody>, warnings: &[String]) {
     for warning in warnings.iter().collect::<BTreeSet<_>>() {
         let text = format!("299 - \"{}\"", warning.replace('\\', "\\\\").replace('"', "\\\""));
-        if let Ok(value) = HeaderValue::from_str(&text) {
+        if let Ok(value) = HeaderValue::from_bytes(text.as_bytes()) {
             response.headers_mut().append(WARNING, value);
         }
     }

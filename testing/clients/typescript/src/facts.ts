@@ -2,6 +2,7 @@
 // reads type declarations and calls no API. `cargo xtask schemas` writes the output into the repository.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+// TypeScript 7 has no such interface to its compiler, so this package stays with version 6.
 import ts from 'typescript';
 
 type Schema = { [keyword: string]: unknown };

@@ -81,7 +81,6 @@ async fn show(arguments: &StatusArguments, request: Option<&Request>) -> anyhow:
 }
 
 /// Returns what `kflare status` says about the hosts of a scenario's cluster.
-#[must_use]
 pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>> {
     Box::pin(async move {
         let (client, _, config) = cluster.ways();

@@ -25,8 +25,9 @@ fn answering(part: &'static str, status: u16, body: Vec<u8>) -> impl FnOnce(Tran
                     return transport.oneshot(request).await;
                 }
                 let answer = Response::builder().status(status).header("retry-after", "999999999999");
-                let answer =
-                    answer.header("cf-ray", "8f2a\u{9b}31m-FRA").header("ratelimit", ";;r=x,;r=1;t=1e9");
+                let answer = answer
+                    .header("cf-ray", "8f2a\u{9b}31m-FRA".as_bytes())
+                    .header("ratelimit", ";;r=x,;r=1;t=1e9");
                 Ok(answer.body(body).unwrap())
             }
         }))

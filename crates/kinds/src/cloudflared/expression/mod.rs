@@ -6,7 +6,7 @@ mod parser;
 mod program;
 mod ranges;
 mod tree;
-mod unicode;
+pub(super) mod unicode;
 
 #[cfg(test)]
 pub(super) mod tests;

@@ -119,8 +119,7 @@ impl Program {
             }
             let Some(current) = rune else { return false };
             let (following, _) = decode(after);
-            for index in 0..now.waiting.len() {
-                let step = now.waiting[index];
+            for &step in &now.waiting {
                 let taken = match &self.0[step] {
                     Step::Rune(rune) => *rune == current,
                     Step::Class(class) => class.contains(current),

@@ -246,6 +246,13 @@ fn canonical(name: &str) -> String {
 /// The code points assigned in Go's tables. Noncharacters are removed, because they also have an age.
 static ASSIGNED: LazyLock<Ranges> = LazyLock::new(|| table(AGE).without(&table(r"\p{gc=Cn}")));
 
+/// Whether Go prints a character beyond ASCII as it is (`unicode.IsPrint`).
+pub(crate) fn is_printable(character: char) -> bool {
+    static PRINTABLE: LazyLock<Ranges> =
+        LazyLock::new(|| aged(r"[\p{gc=L}\p{gc=M}\p{gc=N}\p{gc=P}\p{gc=S}]"));
+    PRINTABLE.contains(character.into())
+}
+
 fn aged(expression: &str) -> Ranges {
     table(expression).intersection(&ASSIGNED)
 }

@@ -44,7 +44,7 @@ const REF_BYTES: usize = 16;
 pub fn refs(kind: &str, key: &Key) -> [String; 2] {
     [kind, &kind.to_lowercase()].map(|kind| {
         let hash = Sha256::digest(format!("{kind}/{}/{}", key.namespace, key.name));
-        let digits: String = hash.iter().take(REF_BYTES).map(|byte| format!("{byte:02x}")).collect();
+        let digits = hex::encode(&hash[..REF_BYTES]);
         format!("{REF_PREFIX}{digits}")
     })
 }

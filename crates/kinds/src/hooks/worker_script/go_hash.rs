@@ -49,7 +49,7 @@ pub(super) fn of(spec: &Value, files: &[File], metadata: &Value, inputs: &Inputs
         let name = quote(text(binding, "name"));
         let _ = writeln!(lines, "binding={name} type={} value={}", quote(kind), quote(value));
     }
-    Some(format!("{:x}", Sha256::digest(lines)))
+    Some(hex::encode(Sha256::digest(lines)))
 }
 
 /// Quotes text as Go's `strconv.Quote` does.
@@ -63,7 +63,7 @@ fn quote(text: impl AsRef<[u8]>) -> String {
                 '\x07'..='\r' => write!(quoted, "\\{}", char::from(b"abtnvfr"[code as usize - 7])),
                 ' '..='~' => write!(quoted, "{character}"),
                 '\0'..='\x7f' => write!(quoted, "\\x{code:02x}"),
-                _ if is_printable(character) => write!(quoted, "{character}"),
+                _ if crate::cloudflared::is_printable(character) => write!(quoted, "{character}"),
                 '\u{80}'..='\u{ffff}' => write!(quoted, "\\u{code:04x}"),
                 _ => write!(quoted, "\\U{code:08x}"),
             };
@@ -73,11 +73,6 @@ fn quote(text: impl AsRef<[u8]>) -> String {
         }
     }
     quoted + "\""
-}
-
-/// Rust and Go leave the same Unicode categories unescaped. The prefix keeps Rust from escaping a combining mark.
-fn is_printable(character: char) -> bool {
-    format!("a{character}").escape_debug().count() == 2
 }
 
 #[cfg(test)]

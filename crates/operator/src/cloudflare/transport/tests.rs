@@ -19,7 +19,7 @@ const HEAD: &[u8] = b"HTTP/1.1 200 OK\r\ncontent-length: 1000\r\n\r\n{";
 
 fn provider() {
     static ONCE: Once = Once::new();
-    ONCE.call_once(|| drop(rustls::crypto::ring::default_provider().install_default()));
+    ONCE.call_once(|| drop(crate::tls::provider().install_default()));
 }
 
 fn get() -> Request<Bytes> {

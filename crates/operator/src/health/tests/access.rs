@@ -94,7 +94,7 @@ impl Endpoint {
     async fn scrape(&self, authorization: &str) -> u16 {
         let mut request = Request::get("/metrics");
         if !authorization.is_empty() {
-            request = request.header("authorization", authorization);
+            request = request.header("authorization", authorization.as_bytes());
         }
         let response = self.router.clone().oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
         let status = response.status().as_u16();

@@ -109,7 +109,7 @@ impl Server {
     async fn handshake(&self, trusted: &Pair) -> io::Result<TlsStream<DuplexStream>> {
         let mut roots = RootCertStore::empty();
         roots.add(trusted.der.clone()).unwrap();
-        let config = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+        let config = ClientConfig::builder_with_provider(Arc::new(crate::tls::provider()))
             .with_safe_default_protocol_versions()
             .unwrap()
             .with_root_certificates(roots)

@@ -199,7 +199,7 @@ pub fn routed_rules(rules: &[Rule]) -> RoutedRules {
 pub(crate) fn routed(rule: &Rule) -> Option<(&String, &RouteKey)> {
     let (Source::Declared(route) | Source::Kept(route)) = &rule.source else { return None };
     // This cluster neither waits for the rules of another one, nor hands them over.
-    Some((rule.host.as_ref()?, route)).filter(|_| route.name != super::attribution::OF_OTHER_CLUSTERS)
+    (route.name != super::attribution::OF_OTHER_CLUSTERS).then_some((rule.host.as_ref()?, route))
 }
 
 fn url(exposure: &Exposure) -> Option<(&str, Option<&str>)> {

@@ -167,7 +167,7 @@ fn check_plain(plain: Plain, value: &mut Value, place: Place<'_>) -> Result<(), 
 fn check_base64(text: &str) -> Result<(), String> {
     let Err(error) = STANDARD.decode(text.replace(['\n', '\r'], "")) else { return Ok(()) };
     let at = match error {
-        DecodeError::InvalidByte(at, _) | DecodeError::InvalidLastSymbol(at, _) => at,
+        DecodeError::InvalidByte(at, _) | DecodeError::InvalidLastSymbol { offset: at, .. } => at,
         DecodeError::InvalidLength(_) | DecodeError::InvalidPadding => text.len() / 4 * 4,
     };
     Err(format!("illegal base64 data at input byte {at}"))

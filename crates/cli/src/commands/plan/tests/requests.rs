@@ -140,8 +140,11 @@ pub(super) fn line(act: &Act) -> String {
                     &plan::routing::model::watched::Watched::of(kind).unwrap().plural.to_lowercase()
                 }
             };
-            let name = Some(&asked.key.name).filter(|_| asked.verb != Verb::Create);
-            let path = name.map_or_else(|| format!("/{plural}"), |name| format!("/{plural}/{name}"));
+            let path = if asked.verb == Verb::Create {
+                format!("/{plural}")
+            } else {
+                format!("/{plural}/{}", asked.key.name)
+            };
             write(asked.verb.method(), &path, asked.body.to_string().as_bytes())
         }
     }

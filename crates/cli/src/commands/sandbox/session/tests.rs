@@ -123,7 +123,7 @@ fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
         let kinds = kinds::KINDS.iter().map(|kind| kind.name).chain(gateway::KINDS);
         let absent: Vec<_> = kinds.filter(|kind| watch.rows.iter().all(|row| row.kind != *kind)).collect();
         assert_eq!(absent, ["CustomErrorRule", "LogFieldsRule"], "only these need a paid plan");
-        verdict(&watch.rows).unwrap();
+        assert_eq!(verdict(&watch.rows).unwrap(), ExitCode::SUCCESS);
         let hosts = summary::hosts(&world);
         let screen =
             Summary { hosts: &hosts, rows: &watch.rows, verdict: "Settled".to_owned(), is_demo: true };

@@ -64,12 +64,12 @@ fn resolver(dns: Dns, server: SocketAddr) -> Resolver {
 
 /// A client for the real edge that can reach nothing.
 pub(super) fn without_resolver() -> Client {
-    drop(rustls::crypto::ring::default_provider().install_default());
+    drop(operator::tls::provider().install_default());
     let resolver = resolver(Dns::Unreachable, (Ipv4Addr::LOCALHOST, 0).into());
     Client::of_cloudflare(
         operator::cloudflare::transport::client_builder,
         resolver,
-        Matcher::builder().build(),
+        Matcher::builder().build_lossy(),
     )
     .unwrap()
 }
@@ -115,7 +115,7 @@ async fn serve(mut stream: TcpStream, server: Server, config: ServerConfig, log:
 
 /// Visits the server, and returns the result and what the server has received. With `is_proxy`, it first acts as a proxy.
 fn visit(dns: Dns, server: Server, is_proxy: bool) -> (Verdict, String, String) {
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let provider = Arc::new(operator::tls::provider());
     let (own, key) = certificate(server);
     let mut roots = RootCertStore::empty();
     if server != Server::Untrusted {
@@ -137,7 +137,7 @@ fn visit(dns: Dns, server: Server, is_proxy: bool) -> (Verdict, String, String) 
             Ok(builder.proxy(reqwest::Proxy::all(&proxy).unwrap()))
         };
         let proxies = if is_proxy { Matcher::builder().https(&proxy) } else { Matcher::builder() };
-        let client = Client::of_cloudflare(builder, resolver(dns, address), proxies.build()).unwrap();
+        let client = Client::of_cloudflare(builder, resolver(dns, address), proxies.build_lossy()).unwrap();
         let serving = async {
             let (mut stream, _) = listener.accept().await.unwrap();
             log.lock().unwrap().push_str("connected\n");
