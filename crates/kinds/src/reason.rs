@@ -34,6 +34,7 @@ reasons! {
     ObjectKept => None,
     /// Event: a deletion, or an edit that removes a login, went ahead although the deletion guards could not check
     /// everything that it affects. The message names what the token may not read. Add those permissions for the next time.
+    /// The Event is Normal for the login of a host that only a deleted route served.
     GuardSkipped => None,
     /// Event on a CloudflareAccount: its API token expires within `--token-expiry-warning`. Extend or replace the token.
     TokenExpiresSoon => None,
@@ -252,7 +253,7 @@ reasons! {
     IPListNotReady => Wait,
     /// A new or edited BulkRedirectRule waits for its BulkRedirectList. If this lasts, check the list's `Ready` condition.
     ListNotReady => Wait,
-    /// A matching object already exists in Cloudflare, and kflare did not create it. To manage it, annotate the
+    /// A matching object already exists in Cloudflare, and this resource does not manage it. To manage it, annotate the
     /// resource with `kflare.dev/adoption-policy: adopt`.
     AlreadyExists => Rejected + Stalled,
     /// A cluster with another `--owner-id` holds the object, or the tunnel of a route. Change the spec, or take the object

@@ -59,6 +59,12 @@ pub const GATEWAY_API_DENIED_INTERVAL: Duration = Duration::from_secs(45);
 /// Each lists the records of their zones.
 pub const OBSERVATION_INTERVAL: Duration = Duration::from_secs(600);
 
+/// How long a reference may be missing before its Event becomes a Warning.
+pub const MISSING_REFERENCE_GRACE: Duration = Duration::from_secs(30);
+
+/// A new leader gives the Warning for references that went missing at most this long ago. Its predecessor gave the others.
+pub const MISSING_REFERENCE_HANDOVER: Duration = Duration::from_secs(600);
+
 /// The time after which the Warnings on a route are published again. Events expire after an hour, and an
 /// Ingress has no condition.
 pub const WARNING_REPEAT: Duration = Duration::from_secs(3_000);

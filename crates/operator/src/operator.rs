@@ -31,6 +31,7 @@ use crate::reconcile::Context;
 use crate::reconcile::drift::DriftWatch;
 use crate::reconcile::effects::Effects;
 use crate::reconcile::events::{self, Publisher};
+use crate::reconcile::missing_references::ReferenceWatch;
 use crate::reconcile::registry::Registrar;
 use crate::reconcile::send::Sender;
 use crate::reconcile::status::StatusWriter;
@@ -120,6 +121,7 @@ impl Operator {
             let watch = DriftWatch { shared, events, interval, pause, lease, stopping };
             dispatcher.spawn(watch.run());
         }
+        dispatcher.spawn(reference_watch(&config, &shared, &publisher, &lease).run(stopping.clone()));
         if config.routing.is_some() {
             let observer = Observer {
                 shared: Arc::clone(&shared),
@@ -384,6 +386,21 @@ fn publisher(kube: &Client, config: &Config, shared: &Shared, tasks: &mut JoinSe
     let (publisher, writer) = events::channel(kube.clone(), clock, metrics, timeout, instance);
     tasks.spawn(writer.run());
     publisher
+}
+
+fn reference_watch(
+    config: &Config,
+    shared: &Arc<Shared>,
+    events: &Publisher,
+    lease: &Lease,
+) -> ReferenceWatch {
+    ReferenceWatch {
+        shared: Arc::clone(shared),
+        events: events.clone(),
+        timings: config.timings.clone(),
+        clock: Arc::clone(&config.clock),
+        lease: lease.clone(),
+    }
 }
 
 fn context(

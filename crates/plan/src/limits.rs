@@ -396,3 +396,6 @@ pub const LOGIN_MISTAKES_MAX: usize = 5;
 
 /// How long the watch may take to show that a login's application was created or deleted, before the write is repeated.
 pub const LOGIN_WRITE_SHOWS_WITHIN: Duration = Duration::from_secs(10);
+
+/// The hosts of present and deleted routes that the operator remembers, to tell whose login a deleted application was.
+pub const NAMED_HOSTS_MAX: usize = 10_000;

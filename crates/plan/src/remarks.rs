@@ -134,7 +134,7 @@ pub(crate) fn replaced(member: &Member) -> Option<Event> {
 
 /// Returns the Event for a write that went ahead without some of the deletion guards.
 pub(crate) fn skipped_checks(member: &Member) -> Option<Event> {
-    Some(Event::warning(Reason::GuardSkipped, member.progress.delete.skipped_checks.as_ref()?))
+    member.progress.delete.skipped_checks.as_deref().cloned()
 }
 
 /// Returns the Event for a deleted resource whose object stays public.

@@ -179,9 +179,11 @@ impl Stored {
     /// Returns `None` for an Event that neither reports a problem or a state nor ends one.
     fn of(event: Event) -> Option<Self> {
         let reason = Reason::named(event.reason.as_deref()?)?;
-        let normal = event.type_.as_deref() != Some("Warning");
         let annotated =
             event.annotations().get(names::FINDING).and_then(|value| Finding::from_annotation(value));
+        // The Event about a missing reference is Normal at first, but the host is down from the start.
+        let is_early = reason != Reason::WarningResolved && !is_about_standby(reason) && annotated.is_some();
+        let normal = event.type_.as_deref() != Some("Warning") && !is_early;
         let (is_annotated, note) = (annotated.is_some(), event.note.unwrap_or_default());
         let finding = match reason {
             Reason::CloudflareSynced => None,

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use kinds::json::as_text;
 use sandbox::cloudflare::{CloudObject, Cloudflare};
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -275,9 +276,12 @@ fn events(events: &[Value], object: &ObjectName, reason: &str, count: usize) -> 
             if event["regarding"].is_object() { &event["regarding"] } else { &event["involvedObject"] };
         regarding["kind"] == object.resource.kind.as_str() && regarding["name"] == object.name.as_str()
     };
-    let reasons: Vec<&str> =
-        events.iter().filter(about).filter_map(|event| event["reason"].as_str()).collect();
-    let found = reasons.iter().filter(|found| **found == reason).count();
+    let name = |event: &Value| format!("{}/{}", as_text(&event["type"]), as_text(&event["reason"]));
+    let reasons = Vec::from_iter(events.iter().filter(about).map(name));
+    let found = reasons
+        .iter()
+        .filter(|found| *found == reason || found.split('/').any(|part| part == reason))
+        .count();
     if found == count {
         Ok(())
     } else {

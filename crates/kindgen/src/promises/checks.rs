@@ -120,6 +120,22 @@ pub(super) fn freeze(list: &mut Checklist<'_>) {
     }
 }
 
+pub(super) fn missing_reference(list: &mut Checklist<'_>) {
+    let scene = match Scene::usual(list) {
+        Ok(scene) => scene,
+        Err(problem) => return list.add("sample", Err(problem)),
+    };
+    for reference in &list.kind.table.references {
+        let mut spec = scene.resource.object["spec"].clone();
+        let Some(name) = spec.get_mut(&reference.field).and_then(|value| value.get_mut("name")) else {
+            continue;
+        };
+        *name = json!("missing");
+        let words = [("apply", scene.with_spec(&spec).apply())];
+        list.add(&reference.field, Ok(scene.fill(include_str!("missing_reference.in"), &words)));
+    }
+}
+
 /// Fills a template with an edit that has an effect in Cloudflare, and returns it with its subject. `None` if there is no such edit.
 fn with_edit(list: &Checklist<'_>, template: &str) -> Option<(String, Result<String, String>)> {
     let table = &list.kind.table;

@@ -30,7 +30,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 15] = [
+pub const PROMISES: [Promise; 16] = [
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",
@@ -101,6 +101,11 @@ pub const PROMISES: [Promise; 15] = [
         name: "freeze",
         rule: "A create, an edit and a deletion wait while the account is frozen, and go on when it is resumed",
         derive: checks::freeze,
+    },
+    Promise {
+        name: "missing-reference",
+        rule: "The Event about a missing reference is Normal for 30 seconds, and then a Warning",
+        derive: checks::missing_reference,
     },
 ];
 

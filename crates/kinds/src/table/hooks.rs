@@ -74,6 +74,8 @@ pub struct Opened {
     pub is_only_records: bool,
     /// The hosts that could not be checked, because the token sees no zone for them.
     pub unseen_hosts: Vec<String>,
+    /// The hosts that lose their login.
+    pub hosts: Vec<String>,
 }
 
 /// An update of one field, as its name and its normalized values before and after. `None` stands for a create.

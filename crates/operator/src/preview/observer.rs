@@ -17,6 +17,7 @@ use crate::leader::Lease;
 use crate::limits::{OBSERVATION_INTERVAL, WARNING_REPEAT, WARNING_REPEAT_FIRST};
 use crate::preview::{Extent, RoutingObjects, Scope, World, preview};
 use crate::reconcile::events::Publisher;
+use crate::reconcile::missing_references::Subject;
 use crate::state::{Shared, State};
 use crate::{Config, Transport};
 
@@ -50,7 +51,12 @@ impl Observer {
             tokio::time::sleep(pause).await;
             let state = self.shared.lock();
             for (kind, route, event) in state.routing.iter().flat_map(Index::standing_warnings) {
-                if let Some(of) = Watched::of(kind).filter(|_| self.lease.may_send()) {
+                let is_delayed = Subject::of_route(kind, &route, event)
+                    .is_some_and(|subject| self.events.delayed.contains(&subject));
+                if let Some(of) = Watched::of(kind)
+                    && self.lease.may_send()
+                    && !is_delayed
+                {
                     self.events.publish_as(&watched_resource(of), &route, event);
                 }
             }

@@ -196,10 +196,8 @@ impl Context {
 
     /// Publishes an Event about an object of a built-in kind, such as an Ingress. Does nothing in a dry run.
     pub(crate) fn publish(&self, of: &ApiResource, object: &Resource, event: &Event, may_repeat: bool) {
-        match &self.effects {
-            Effects::Sent(status) if may_repeat => status.events.publish_as(of, object, event),
-            Effects::Sent(status) => status.events.publish_builtin(of, object, event),
-            Effects::DryRun(_) => {}
+        if let Effects::Sent(status) = &self.effects {
+            status.events.publish_notice(of, object, event, may_repeat);
         }
     }
 

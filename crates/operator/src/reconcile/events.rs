@@ -16,6 +16,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
 use kinds::{Kind, Resource, names};
 use kube::core::ApiResource;
 use kube::{Api, Client};
+use plan::MemberId;
 use plan::limits::NOTE_BYTES_MAX;
 use plan::model::{Event, shortened};
 use tokio::sync::mpsc;
@@ -24,6 +25,7 @@ use tokio::sync::mpsc::error::TrySendError;
 use crate::cache::object;
 use crate::clock::Clock;
 use crate::limits::{EVENT_INSTANCE_MAX, EVENT_NAME_MAX, EVENTS_MAX, MAX_CONCURRENT_EVENT_WRITES};
+use crate::reconcile::missing_references::{DelayedWarnings, Subject, is_missing_reference};
 use crate::reconcile::send::{is_forbidden, post_params};
 use crate::telemetry::error_chain::ErrorChain;
 use crate::telemetry::metrics::Metrics;
@@ -41,6 +43,7 @@ pub struct Publisher {
     queue: mpsc::Sender<EventObject>,
     clock_and_metrics: ClockAndMetrics,
     instance: Arc<str>,
+    pub(crate) delayed: Arc<DelayedWarnings>,
 }
 
 #[derive(Clone)]
@@ -74,7 +77,12 @@ pub fn channel(
 ) -> (Publisher, Writer) {
     let (sender, receiver) = mpsc::channel(EVENTS_MAX);
     let told = ClockAndMetrics { clock, metrics: Arc::clone(&metrics) };
-    let publisher = Publisher { queue: sender, clock_and_metrics: told, instance: instance.into() };
+    let publisher = Publisher {
+        queue: sender,
+        clock_and_metrics: told,
+        instance: instance.into(),
+        delayed: Arc::default(),
+    };
     (publisher, Writer { queue: receiver, client, metrics, timeout })
 }
 
@@ -82,6 +90,21 @@ impl Publisher {
     /// Queues an Event about an object whose status was just written.
     pub fn publish(&self, kind: &Kind, object: &Resource, event: &Event) {
         self.publish_as(&object::api_resource(kind), object, event);
+    }
+
+    /// Queues the Event for a change of a resource's condition. The Warning about a missing reference comes later.
+    pub(crate) fn publish_condition(&self, kind: &'static Kind, object: &Resource, event: &Event) {
+        let is_delayed = !event.normal && is_missing_reference(event.reason);
+        if is_delayed {
+            self.delayed.add(Subject::Resource(MemberId::new(kind, object.key())), false);
+        }
+        self.publish(kind, object, &Event { normal: event.normal || is_delayed, ..event.clone() });
+    }
+
+    /// Queues an Event whose name depends only on its content and on `since`, so that two processes create it once.
+    pub(super) fn publish_once(&self, of: &ApiResource, object: &Resource, event: &Event, since: &str) {
+        let ClockAndMetrics { clock, metrics } = &self.clock_and_metrics;
+        self.queue(event_object(of, object, event, &since, MicroTime(clock()), &self.instance), metrics);
     }
 
     /// Queues an Event about an object of any kind. Every call creates a new Event, even if its content is the same.
@@ -93,9 +116,32 @@ impl Publisher {
         self.queue(event_object(of, object, event, &name, MicroTime(now), &self.instance), metrics);
     }
 
-    /// Queues an Event about an object of a built-in kind. The Event's name is derived from its content and, for a
-    /// Normal Event, the resource version, so a restarted process does not create a duplicate.
-    pub fn publish_builtin(&self, of: &ApiResource, object: &Resource, event: &Event) {
+    /// Queues an Event about an object of a built-in kind. The Warning about a missing reference comes later.
+    pub(crate) fn publish_notice(
+        &self,
+        of: &ApiResource,
+        object: &Resource,
+        event: &Event,
+        may_repeat: bool,
+    ) {
+        let Some(subject) = Subject::of_route(&of.kind, object, event) else {
+            return self.publish_builtin(of, object, event, may_repeat);
+        };
+        self.delayed.add(subject, may_repeat);
+        let early = Event { normal: true, ..event.clone() };
+        if may_repeat {
+            self.publish_as(of, object, &early);
+        } else {
+            self.publish_once(of, object, &early, "");
+        }
+    }
+
+    /// Queues an Event about an object of a built-in kind. Unless it `may_repeat`, its name is derived from its content
+    /// and, for a Normal Event, the resource version, so a restarted process does not create a duplicate.
+    pub fn publish_builtin(&self, of: &ApiResource, object: &Resource, event: &Event, may_repeat: bool) {
+        if may_repeat {
+            return self.publish_as(of, object, event);
+        }
         let ClockAndMetrics { clock, metrics } = &self.clock_and_metrics;
         let version = event.normal.then_some(&object.metadata.resource_version);
         self.queue(event_object(of, object, event, &version, MicroTime(clock()), &self.instance), metrics);

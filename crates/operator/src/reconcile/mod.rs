@@ -18,6 +18,7 @@ pub mod effects;
 pub mod events;
 pub mod gather;
 pub(crate) mod lease;
+pub(crate) mod missing_references;
 pub(crate) mod overlay;
 mod portions;
 mod publisher;

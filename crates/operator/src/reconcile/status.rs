@@ -97,7 +97,7 @@ impl StatusWriter {
                 note = event.note,
                 "condition changed"
             );
-            self.events.publish(kind, &answer, event);
+            self.events.publish_condition(kind, &answer, event);
         }
         Ok(())
     }

@@ -145,6 +145,9 @@ pub struct Finding {
     /// Whether the host check has found it. Its end then ends no equal Warning of a reconcile.
     #[serde(default, rename = "hostCheck", skip_serializing_if = "std::ops::Not::not")]
     pub is_of_host_check: bool,
+    /// Whether the route waits for an object that it refers to. Its Event is Normal at first, because an apply has no order.
+    #[serde(default, rename = "awaitsReference", skip_serializing_if = "std::ops::Not::not")]
+    pub awaits_reference: bool,
 }
 
 impl Finding {
@@ -188,6 +191,7 @@ impl Finding {
             path: None,
             tunnel: None,
             is_of_host_check: false,
+            awaits_reference: matches!(reason, Reason::BackendUnavailable),
         }
     }
 

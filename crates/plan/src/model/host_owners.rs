@@ -19,6 +19,12 @@ pub trait RouteHosts: Debug + Send + Sync {
 
     /// Whether a route would be open without the application of a login, and has not said that it is public.
     fn relies_on(&self, application: &Key) -> bool;
+
+    /// Whether a route that is not being deleted names the host.
+    fn asks_for(&self, host: &str) -> bool;
+
+    /// Whether a route has named the host since the operator started.
+    fn has_served(&self, host: &str) -> bool;
 }
 
 /// What decides which hostnames a member may use.

@@ -162,7 +162,7 @@ pub(crate) struct DeleteProgress {
     /// Why the object stays, once the Lease remembers it.
     pub(crate) kept: Option<super::kept_objects::Cause>,
     /// Says what the deletion guards could not check before a write of this reconcile.
-    pub(crate) skipped_checks: Option<Box<str>>,
+    pub(crate) skipped_checks: Option<Box<Event>>,
 }
 
 /// What is done for an object whose deletion waits.

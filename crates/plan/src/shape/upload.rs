@@ -93,14 +93,16 @@ fn is_from_sibling(member: &Member, live: &Value) -> bool {
     is_registered() == Some(true)
 }
 
-/// Whether the status records no upload yet, and neither the spec nor the object has changed since `kflare export`
+/// Whether the status does not record the object's last upload, and neither the spec nor the object has changed since `kflare export`
 /// wrote one from the other. The Secrets are then assumed to hold the values that the object has.
 fn is_as_exported(member: &Member, live: &Value) -> bool {
     let hash = || {
         let modified = live.pointer(member.kind.content_routes()?.modified)?.as_str()?;
         Some(member.upload()?.exported_hash(modified))
     };
-    member.kind.uploaded_at(&member.object).is_none()
+    let is_unrecorded = member.kind.uploaded_at(&member.object).is_none()
+        || member.kind.content_routes().is_some_and(|route| is_modified(member, &route, live));
+    is_unrecorded
         && member.object.annotation(names::EXPORTED_HASH).is_some_and(|it| hash().as_deref() == Some(it))
 }
 

@@ -74,7 +74,7 @@ live:
             stage
               PATCH DNSRecord apps/a {"metadata":{"annotations":{"kflare.dev/creating":null},"uid":"uid-a"}}
                 DNSRecord apps/a update annotations (no ownership proof needed)
-            status: DNSRecord apps/a Ready=False AlreadyExists: r1 already exists in Cloudflare (A a.example.com 192.0.2.1) and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+            status: DNSRecord apps/a Ready=False AlreadyExists: a matching object already exists in Cloudflare (A a.example.com 192.0.2.1, ID r1), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: DNSRecord apps/a Resync
         "#]],
     );
@@ -124,7 +124,7 @@ live:
         "DNSRecord",
         &yaml("recordID: gone"),
         &expect![[r#"
-            status: DNSRecord apps/sip Ready=False AlreadyExists: theirs already exists in Cloudflare (SRV _sip._tcp.example.com 1 2 5060 sip.example.com) and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+            status: DNSRecord apps/sip Ready=False AlreadyExists: a matching object already exists in Cloudflare (SRV _sip._tcp.example.com 1 2 5060 sip.example.com, ID theirs), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: DNSRecord apps/sip Resync
         "#]],
     );
@@ -233,7 +233,7 @@ live:
             stage
               PATCH DNSRecord apps/a {"metadata":{"annotations":{"kflare.dev/creating":null},"uid":"uid-a"}}
                 DNSRecord apps/a update annotations (no ownership proof needed)
-            status: DNSRecord apps/a Ready=False AlreadyExists: r1 already exists in Cloudflare (A a.example.com 192.0.2.1) and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+            status: DNSRecord apps/a Ready=False AlreadyExists: a matching object already exists in Cloudflare (A a.example.com 192.0.2.1, ID r1), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: DNSRecord apps/a Resync
         "#]],
     );

@@ -116,7 +116,7 @@ live:
 - {id: r1, type: CNAME, name: www.example.com, content: other.example.net, ttl: 1, proxied: false}
 ",
         &expect![[r#"
-            status: DNSRecord apps/www Ready=False AlreadyExists: r1 already exists in Cloudflare (CNAME www.example.com other.example.net) and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+            status: DNSRecord apps/www Ready=False AlreadyExists: a matching object already exists in Cloudflare (CNAME www.example.com other.example.net, ID r1), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: DNSRecord apps/www Resync
         "#]],
     );

@@ -317,7 +317,7 @@ live:
 - {id: t1, name: edge, config_src: cloudflare, deleted_at: null}
 ",
         &expect![[r#"
-            status: Tunnel apps/edge Ready=False AlreadyExists: t1 already exists in Cloudflare (edge) and kflare did not create it; annotate the Tunnel with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+            status: Tunnel apps/edge Ready=False AlreadyExists: a matching object already exists in Cloudflare (edge, ID t1), and this resource does not manage it; annotate the Tunnel with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: Tunnel apps/edge Resync
         "#]],
     );

@@ -115,7 +115,7 @@ live:
 tunnel: {metadata: {name: edge, namespace: apps}, spec: {name: edge}, status: {tunnelID: 11111111-1111-4111-8111-111111111111, conditions: [{type: Ready, status: 'True'}]}}
 ",
         &expect![[r#"
-            status: TunnelConfiguration apps/a Ready=False AlreadyExists: 11111111-1111-4111-8111-111111111111 already exists in Cloudflare (old.example.com -> http://old:80) and kflare did not create it; annotate the TunnelConfiguration with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+            status: TunnelConfiguration apps/a Ready=False AlreadyExists: a matching object already exists in Cloudflare (old.example.com -> http://old:80, ID 11111111-1111-4111-8111-111111111111), and this resource does not manage it; annotate the TunnelConfiguration with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: TunnelConfiguration apps/a Resync
         "#]],
     );

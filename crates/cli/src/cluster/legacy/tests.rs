@@ -9,7 +9,13 @@ use super::*;
 const HOST: &str = "a.example.com";
 
 fn assert_agrees(notice: &Notice) {
-    assert_eq!(finding(notice.reason(), &notice.to_string()), notice.finding(), "{notice}");
+    // An older operator delays no Warning.
+    let expected = Finding { awaits_reference: false, ..notice.finding() };
+    assert_eq!(
+        Finding { awaits_reference: false, ..finding(notice.reason(), &notice.to_string()) },
+        expected,
+        "{notice}"
+    );
 }
 
 #[test]

@@ -45,6 +45,8 @@ mod exemption_tests;
 #[cfg(test)]
 mod login_tests;
 #[cfg(test)]
+mod status_tests;
+#[cfg(test)]
 mod tests;
 #[cfg(test)]
 mod values_tests;

@@ -1,6 +1,8 @@
 //! Checks status updates and Events: a status never regresses to an older generation, and each change of a condition
 //! produces one Event.
 
+use std::collections::BTreeSet;
+
 use kinds::Reason;
 use sandbox::kubernetes::{Author, Version};
 use serde_json::Value;
@@ -88,8 +90,18 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
         ];
         let of_condition = |event: &&Versions| !others.contains(&text(event.last(), "/reason"));
         let events = facts.events().filter(about).filter(of_condition);
-        let reasons = Vec::from_iter(events.map(|event| text(event.last(), "/reason")));
-        let (name, count, turns) = (life.name(), reasons.len(), turns(life));
+        let events =
+            Vec::from_iter(events.map(|event| (text(event.last(), "/reason"), text(event.last(), "/type"))));
+        let reasons = Vec::from_iter(events.iter().map(|(reason, _)| *reason));
+        // The Warning about a missing reference follows its Normal Event, so the pair counts once.
+        let pairs = BTreeSet::from_iter(&reasons)
+            .into_iter()
+            .filter(|reason| is_missing_reference(reason))
+            .map(|reason| {
+                let count = |type_| events.iter().filter(|event| **event == (*reason, type_)).count();
+                count("Normal").min(count("Warning"))
+            });
+        let (name, count, turns) = (life.name(), reasons.len() - pairs.sum::<usize>(), turns(life));
         if count > turns {
             broken.push(format!(
                 "{name} has {count} Events, and its condition turned {turns} times: {reasons:?}"
@@ -97,6 +109,10 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
         }
     }
     broken
+}
+
+fn is_missing_reference(reason: &str) -> bool {
+    ["NotFound", "NotReady", "KeyMissing", "SourceUnavailable"].iter().any(|end| reason.ends_with(end))
 }
 
 /// How often kflare wrote another status or reason than it had written last.

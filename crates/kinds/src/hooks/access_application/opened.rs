@@ -46,10 +46,12 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
     let bypassed = Vec::from_iter(others.iter().filter(|other| is_wide_open(other)).flat_map(uris));
     let protected = Vec::from_iter(others.iter().filter(|other| !admits_everyone(other)).flat_map(uris));
     let (mut open, mut records, mut unseen) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let mut lost = Vec::new();
     for (pattern, path) in former.into_iter().map(split) {
         if protected.iter().any(|other| covers(other, pattern, path)) {
             continue;
         }
+        lost.push(pattern.to_owned());
         open.extend(served_outside_zones(pattern, list));
         let mut zones = list("Zone", None);
         zones.retain(|zone| is_below(pattern, &canonical(text(zone, "name"))));
@@ -66,7 +68,7 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
     let hosts = Vec::from_iter(&open | &records).join(", ");
     let problem = (!hosts.is_empty())
         .then(|| format!("{hosts} would be left without a login; the wait ends once nothing serves it"));
-    Opened { problem, is_only_records, unseen_hosts: Vec::from_iter(unseen) }
+    Opened { problem, is_only_records, unseen_hosts: Vec::from_iter(unseen), hosts: lost }
 }
 
 impl Address<'_> {

@@ -26,6 +26,14 @@ impl RouteHosts for OfIndex {
     fn relies_on(&self, application: &kinds::Key) -> bool {
         self.0.relies_on(application)
     }
+
+    fn asks_for(&self, host: &str) -> bool {
+        self.0.asks_for(host)
+    }
+
+    fn has_served(&self, host: &str) -> bool {
+        self.0.has_served(host)
+    }
 }
 
 fn needs_rules(member: &Member) -> bool {

@@ -2,6 +2,7 @@
 //! login checks that they stay closed.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::Key;
 use serde_json::{Value, json};
@@ -19,6 +20,7 @@ pub struct HostRules {
     cluster_domain: String,
     /// The applications of logins that a route relies on without asking for them.
     relied_on: BTreeSet<Key>,
+    named_hosts: Arc<BTreeSet<String>>,
     /// The tunnels whose rules kflare writes, or may write, by ID. After a start, the default tunnel has none yet.
     tunnels: BTreeMap<Option<String>, TunnelSource>,
 }
@@ -40,6 +42,7 @@ impl Index {
         Some(HostRules {
             view,
             relied_on,
+            named_hosts: Arc::clone(&self.memory.named_hosts),
             cluster_domain: self.settings.config.cluster_domain.clone(),
             tunnels,
         })
@@ -69,11 +72,25 @@ impl HostRules {
         self.relied_on.contains(application)
     }
 
+    /// Whether a route that is not being deleted names the host.
+    #[must_use]
+    pub fn asks_for(&self, host: &str) -> bool {
+        let mut staying =
+            self.view.exposed.iter().filter(|route| route.exposed.standing != RouteState::Going);
+        staying.any(|route| route.exposed.named_hosts().any(|name| covers(Some(name), host)))
+    }
+
+    /// Whether a route has named the host since the operator started.
+    #[must_use]
+    pub fn has_served(&self, host: &str) -> bool {
+        self.named_hosts.contains(host)
+    }
+
     fn rules(&self, tunnel: &TunnelSource) -> Vec<Value> {
         let mut exposed = self.view.through(tunnel);
         // A route that is held would get no rules, because those in Cloudflare are not given here.
         for held in exposed.iter_mut().filter(|route| matches!(route.standing, RouteState::Held(_))) {
-            std::sync::Arc::make_mut(held).standing = RouteState::Served;
+            Arc::make_mut(held).standing = RouteState::Served;
         }
         assemble(&exposed, &[], &BTreeMap::new(), &self.cluster_domain).rules.iter().map(shown).collect()
     }

@@ -4,6 +4,7 @@
 //! outlast the process belongs on the Lease or on an object instead.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::Key;
 
@@ -13,6 +14,7 @@ use super::mass_removal::PendingRemovals;
 use super::requested::Requests;
 use super::stored_marks::GatewayMarks;
 use super::tunnels::{ManagedTunnel, TunnelSource};
+use crate::limits::NAMED_HOSTS_MAX;
 use crate::model::{MemberId, RouteKey};
 use crate::routing::model::https::HttpsSettings;
 use crate::routing::model::{Moment, Notice};
@@ -42,6 +44,8 @@ pub struct Memory {
     /// period begins again. The Events about past writes and ended Warnings are lost, but no write depends on them. Boxed,
     /// because a B-tree's nodes are about half empty.
     pub(crate) reported: BTreeMap<RouteKey, Box<Reported>>,
+    /// Up to [`NAMED_HOSTS_MAX`] hosts that routes name or have named. Losing one only makes `GuardSkipped` a Warning.
+    pub(super) named_hosts: Arc<BTreeSet<String>>,
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so this cannot be rebuilt: a restart before the zone's next reconcile deletes the CNAME, as
     /// `known_cases.md` says.
@@ -74,6 +78,18 @@ pub struct Memory {
     pub(crate) first_reconcile: Option<Moment>,
     /// The details that `kflare plan` shows. Only a preview has them, and it never restarts.
     pub(crate) predicted: Option<Predicted>,
+}
+
+impl Memory {
+    pub(crate) fn remember_host(&mut self, host: &str) {
+        if !self.named_hosts.contains(host) {
+            let hosts = Arc::make_mut(&mut self.named_hosts);
+            if hosts.len() >= NAMED_HOSTS_MAX {
+                hosts.pop_first();
+            }
+            hosts.insert(host.to_owned());
+        }
+    }
 }
 
 /// What the unit `Logins` remembers.

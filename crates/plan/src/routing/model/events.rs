@@ -81,6 +81,7 @@ impl Notice {
                 Finding { step: Step::DNS, ..usual(Scope::Zone(zone.clone())) }
             }
             Self::TunnelDeleted(_) => Finding { impact: Impact::Error, ..usual(Scope::All) },
+            Self::NoTunnel(..) => Finding { awaits_reference: true, ..usual(Scope::All) },
             Self::AccountFrozen { zone: None }
             | Self::Misplaced(_)
             | Self::Invalid(_)
@@ -98,7 +99,6 @@ impl Notice {
             | Self::StillPublic(_)
             | Self::Released(..)
             | Self::Rival(_)
-            | Self::NoTunnel(..)
             | Self::ConnectorUnavailable(_)
             | Self::ConfigurationNotApplied(_)
             | Self::Synced => usual(Scope::All),

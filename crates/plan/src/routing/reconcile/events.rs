@@ -38,6 +38,7 @@ impl Status {
         let own = Vec::from_iter(
             view.exposed.iter().map(|one| &*one.exposed).filter(|entry| entry.route.key == *key),
         );
+        own.iter().flat_map(|entry| entry.named_hosts()).for_each(|host| cx.index.memory.remember_host(host));
         let advised = |event: Event| Event {
             note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
             ..event
@@ -139,6 +140,12 @@ impl Index {
             .reported
             .iter()
             .map(|(route, reported)| (route, reported.notices.as_slice(), reported.settled.is_some()))
+    }
+
+    /// Returns the published Events of one route that still apply.
+    #[must_use]
+    pub fn standing_events_of(&self, route: &RouteKey) -> &[Event] {
+        self.memory.reported.get(route).map_or(&[], |reported| &reported.notices)
     }
 
     /// Returns the published Warnings and states of standbys that still apply, each with the kind and the object that it is about.

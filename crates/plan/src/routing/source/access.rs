@@ -14,9 +14,10 @@ use super::{Topology, login};
 use crate::dns::host::is_wildcard;
 use crate::model::finding::Scope;
 use crate::protective::{entries, letters, name_of, resembles};
+use crate::routing::model::access::unmet_warning;
 use crate::routing::model::{
     Access, Application, DefaultBackend, Exposed, Notice, OriginSettings, Path, Required, Requirement,
-    RouteState, Severity, TokenCheck, UNAVAILABLE, Watched, is_dns_name, warning,
+    RouteState, Severity, TokenCheck, UNAVAILABLE, Watched, is_dns_name,
 };
 
 /// Holds the description of a misspelled annotation in kflare's copy of a route. No real key can contain a space.
@@ -220,7 +221,8 @@ impl Exposed {
         if !is_awaited && !self.is_paused() && self.standing != RouteState::Going {
             for (why, hosts) in &reasons {
                 let texts = self.about_hosts(format!("requests return 503, because {why}"), hosts);
-                self.notices.extend(texts.into_iter().map(|(scope, text)| warning(scope, text)));
+                self.notices
+                    .extend(texts.into_iter().map(|(scope, text)| unmet_warning(&requirement, scope, text)));
             }
         }
         let namespace = requirement.ok().map(|required| required.at("").namespace.to_string());

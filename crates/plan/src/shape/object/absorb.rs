@@ -203,9 +203,9 @@ pub(crate) fn claimed(member: &mut Member) {
 /// Keeps what the guards of a write could not check for its Event. Once the write is absorbed, they no longer apply.
 fn record_skipped_checks(snapshot: &mut Snapshot, part: &Part) {
     let Some(member) = snapshot.members.get(&part.member) else { return };
-    if let Some(note) = losses::of_write(snapshot, member, &part.write).skipped_checks()
+    if let Some(event) = losses::of_write(snapshot, member, &part.write).skipped_checks()
         && let Some(member) = snapshot.members.get_mut(&part.member)
     {
-        member.progress.delete.skipped_checks = Some(note.into());
+        member.progress.delete.skipped_checks = Some(Box::new(event));
     }
 }

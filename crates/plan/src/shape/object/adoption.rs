@@ -317,12 +317,17 @@ fn described(member: &Member, object: &Value) -> Option<String> {
 }
 
 fn already_exists(member: &Member, external: &str, holds: Option<String>) -> Hold {
-    let holds = holds.map_or_else(String::new, |holds| format!(" ({holds})"));
-    let (problem, it) = match is_switches(member.kind) {
-        true => (format!("these settings were already changed outside kflare{holds}"), "them"),
-        false => {
-            (format!("{external} already exists in Cloudflare{holds} and kflare did not create it"), "it")
-        }
+    let (problem, it) = if is_switches(member.kind) {
+        let holds = holds.map_or_else(String::new, |holds| format!(" ({holds})"));
+        (format!("these settings were already changed outside kflare{holds}"), "them")
+    } else {
+        let object = holds.map_or_else(|| external.to_owned(), |holds| format!("{holds}, ID {external}"));
+        (
+            format!(
+                "a matching object already exists in Cloudflare ({object}), and this resource does not manage it"
+            ),
+            "it",
+        )
     };
     let (kind, policy) = (member.kind.name, names::ADOPTION_POLICY);
     let effect = match member.kind {

@@ -11,14 +11,14 @@ use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
 use super::delete::object_to_delete;
-use super::lost::{Losses, Lost, is_refusal};
+use super::lost::{Losses, Lost, failed_reads, is_refusal, objection};
 use super::{left_behind, opening, protected_data};
 use crate::model::request::request;
 use crate::model::secret_content::title_of_other;
 use crate::model::{
-    Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, Obstacle, ReadFault,
-    ReadResponse, Snapshot, Step, Write, is_guarded, is_id_of, listed, next_poll_delay, policy,
-    reading_context, shortened, unexpected_response,
+    Context, DeleteTask, DeletionState, Hold, Member, Observed, Obstacle, ReadFault, ReadResponse, Snapshot,
+    Step, Write, is_guarded, is_id_of, next_poll_delay, policy, reading_context, shortened,
+    unexpected_response,
 };
 use crate::ownership::registration;
 use crate::shape::inventory::{ObjectList, ensure_permitted};
@@ -302,6 +302,7 @@ impl Search<'_> {
         self.skip_refusals(known);
         let problem = opening::problem(self.member, &opened);
         self.losses.opened = problem.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
+        self.losses.is_of_deleted_route = opening::is_of_deleted_route(self.member, &opened);
         self.losses.unseen_hosts = opened.unseen_hosts;
     }
 
@@ -448,53 +449,4 @@ fn restores(snapshot: &Snapshot, member: &Member, external: &str) -> bool {
     member.external_id() == Some(external)
         && policy::retains_object(member, snapshot.deletion_default) == Ok(false)
         && !(policy::is_observed(member) || policy::is_paused(&member.object))
-}
-
-pub(super) fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
-    let in_use = |message: String| Some(Hold::new(Reason::InUse, message));
-    if !losses.objects.is_empty() {
-        let names = losses.objects.iter().map(|lost| format!("{} {}", lost.kind, lost.name));
-        let names: Vec<String> = names.map(|name| shortened(&name, limits::LOST_NAME_BYTES_MAX)).collect();
-        return in_use(format!("the deletion would also destroy {}", listed(&names)));
-    }
-    if !losses.users.is_empty() {
-        return in_use(format!("the deletion would destroy data that is bound by {}", listed(&losses.users)));
-    }
-    if !losses.referrers.is_empty() {
-        return in_use(format!("the object is still used in Cloudflare by {}", listed(&losses.referrers)));
-    }
-    failed_reads(deleted, losses).next().or_else(|| in_use(losses.opened.clone()?))
-}
-
-/// Returns a hold for each failed read that leaves the losses unknown.
-fn failed_reads(deleted: &Kind, losses: &Losses) -> impl Iterator<Item = Hold> {
-    losses.unread.iter().filter_map(|(name, fault)| {
-        let doing = format!("check which {name} objects the deletion would affect");
-        match fault {
-            // Few tokens may read every product, but every zone in use has DNS records, and an object that exists
-            // only to be used by zones is likely to be.
-            ReadFault::Api(error) if error.may_lack_permission() => {
-                let is_needed = |kind: &&Kind| {
-                    kind.must_be_read || (deleted.hooks.deletion.used_in_zones_by)(&Value::Null).is_some()
-                };
-                let permission = kinds::kind(name).filter(is_needed)?.permissions.read;
-                let message = format!("cannot {doing}{NEEDS_PERMISSION}{permission}: {}", error.text());
-                Some(Hold::new(Reason::InUse, message))
-            }
-            ReadFault::Api(error) => {
-                let reason = if error.class() == ErrorClass::RateLimited {
-                    Reason::RateLimited
-                } else {
-                    Reason::APIError
-                };
-                let hold = Hold::new(reason, format!("cannot {doing}: {}", error.text()));
-                Some(Hold {
-                    retry_after: error.retry_after,
-                    is_rate_limited: error.blocked_until.is_some(),
-                    ..hold
-                })
-            }
-            ReadFault::Cause(cause) => Some(Hold::from_cause(cause, &doing)),
-        }
-    })
 }

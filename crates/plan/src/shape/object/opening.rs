@@ -48,6 +48,16 @@ pub(super) fn problem(member: &Member, opened: &Opened) -> Option<String> {
     }
 }
 
+/// Whether a login is being deleted whose hosts only a route served, which is gone as well.
+pub(super) fn is_of_deleted_route(member: &Member, opened: &Opened) -> bool {
+    let Some(routes) = member.host_owners.routes.found() else { return false };
+    let was_routed = |host: &str| names::is_login(&member.object) || routes.has_served(host);
+    member.object.is_deleting()
+        && opened.problem.is_none()
+        && !opened.hosts.is_empty()
+        && opened.hosts.iter().all(|host| was_routed(host) && !routes.asks_for(host))
+}
+
 /// Returns the resources whose addresses the member no longer keeps.
 fn takers<'s>(snapshot: &'s Snapshot, member: &Member) -> Vec<&'s Resource> {
     let ids = match &member.progress.address_move {
@@ -67,7 +77,7 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
     if !losses.pending.is_empty() {
         return Ok(Step::Reading);
     }
-    let objection = losses::objection(member.kind, &losses);
+    let objection = super::lost::objection(member.kind, &losses);
     let (Some(mut hold), Some(keeps_closed)) = (objection, member.kind.hooks.exposure.keeps_closed) else {
         return update::step(task, live, external);
     };

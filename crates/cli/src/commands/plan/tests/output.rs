@@ -186,7 +186,7 @@ fn adoption_conflict_pause_and_a_missing_parent() {
                         type: "A"
                       paused by annotation kflare.dev/paused, so this takes effect only once you remove it
                 ! DNSRecord default/taken  a.yaml:11
-                      AlreadyExists: adf21c0341a4dfca3200c2668f4b0412 already exists in Cloudflare (A taken.example.com 192.0.2.1) and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+                      AlreadyExists: a matching object already exists in Cloudflare (A taken.example.com 192.0.2.1, ID adf21c0341a4dfca3200c2668f4b0412), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
 
                 Plan: 1 to create, 1 to change, 0 to delete, 1 to adopt, 2 blocked, 1 paused.
                 kflare would send 1 write to Cloudflare and 3 patches to Kubernetes. Planning took 6 reads.

@@ -128,6 +128,7 @@ fn a_long_phase_shows_only_the_rules_near_a_change() {
                      5      5  WAFCustomRule default/r3
               +      -      6  WAFCustomRule default/r29
 
+            Note: cannot compare WAFCustomRule default/r29 with its manifest in the cluster: cannot create the rule: exceeded the maximum number of rules in the phase http_request_firewall_custom: 6 out of 5 (50001).
             Note: the effect of these manifests on WAFCustomRule default/r10, WAFCustomRule default/r11, WAFCustomRule default/r12, WAFCustomRule default/r13, WAFCustomRule default/r14 and 20 more is unknown, because of an error that also occurs without them: cannot create the rule: exceeded the maximum number of rules in the phase http_request_firewall_custom: 6 out of 5 (50001).
 
             Visitors

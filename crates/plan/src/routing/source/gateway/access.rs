@@ -16,7 +16,7 @@ use super::{ROUTES, publish, rules};
 use crate::dns::host::covering;
 use crate::model::finding::Scope;
 use crate::model::path::{Path, PathKind, covers};
-use crate::routing::model::access::{Access, Required, Requirement, warning};
+use crate::routing::model::access::{Access, Required, Requirement, unmet_warning, warning};
 use crate::routing::model::exposure::{Exposed, Exposure, RouteIdentity};
 use crate::routing::model::login::LoginRequest;
 use crate::routing::source::access::{
@@ -128,9 +128,9 @@ pub(super) fn protect_published(
             } else if let (Err(why), false) =
                 (&check, is_pending(requirement, inputs) || is_created(requirement))
             {
-                warnings.extend(
-                    named.iter().map(|one| (one, format!("host {host:?} returns 503, because {why}"))),
-                );
+                let text = format!("host {host:?} returns 503, because {why}");
+                let notice = unmet_warning(requirement, Scope::host(host), text);
+                warnings.extend(named.iter().map(|route| (route, notice.clone())));
             }
             access.checks.insert(whole.host.clone(), check.clone().ok());
             whole.protect(check.ok());
@@ -158,16 +158,15 @@ pub(super) fn protect_published(
                 route.identity.key,
                 exposed.claimant(host).key
             );
-            warnings.extend((!its.is_empty()).then_some((route, text)));
+            warnings.extend((!its.is_empty()).then(|| (route, warning(Scope::host(host), text))));
             closed.extend(its);
         }
         let parts = split(&whole, &closed, &served, &exposed.claimant(host).key.namespace);
         exposed.exposures.extend(parts);
-        for (route, text) in warnings.into_iter().filter(|_| !exposed.is_paused()) {
-            access.notices.extend(
-                [&route.identity, &exposed.route]
-                    .map(|to| (to.key.clone(), warning(Scope::host(host), text.clone()))),
-            );
+        for (route, notice) in warnings.into_iter().filter(|_| !exposed.is_paused()) {
+            access
+                .notices
+                .extend([&route.identity, &exposed.route].map(|to| (to.key.clone(), notice.clone())));
         }
     }
     exposed.access = Some(Box::new(access));
