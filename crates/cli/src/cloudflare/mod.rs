@@ -2,6 +2,7 @@
 
 pub(crate) mod calls;
 pub(crate) mod first_token;
+pub(crate) mod replay;
 pub(crate) mod token_form;
 
 use kinds::hooks::domain_name;

@@ -438,6 +438,23 @@ impl Installation {
     ) -> anyhow::Result<Box<Self>> {
         let search = Search::Nearest(arguments.namespace.as_deref().filter(|it| !it.is_empty()));
         let found = OperatorSettings::find((client, server), search, &arguments.overrides, secrets).await?;
+        Self::of(found)
+    }
+
+    /// Finds the operator for a command that has no flags to describe one.
+    pub(crate) async fn in_namespace(
+        client: &Client,
+        server: &str,
+        namespace: Option<&str>,
+    ) -> anyhow::Result<Box<Self>> {
+        let overrides = Overrides::of_environment();
+        Self::of(
+            OperatorSettings::find((client, server), Search::Nearest(namespace), &overrides, Secrets::Read)
+                .await?,
+        )
+    }
+
+    fn of(found: OperatorSettings) -> anyhow::Result<Box<Self>> {
         let (ingress, scope) = (&found.flags.ingress, &found.flags.scope);
         let mut routing =
             ingress.dry_run_config(&found.namespace, ingress.cloudflare_tunnel_name.is_some())?;

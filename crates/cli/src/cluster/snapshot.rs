@@ -152,6 +152,12 @@ impl Snapshot {
         }
         let found = Events::read(client, server, &apis(client, watched), lease).await;
         self.events = noted(&mut self.unread, EVENT, found)?;
+        self.with_sources(client, server).await
+    }
+
+    /// Also reads the objects that DNSPublishers publish.
+    pub(crate) async fn with_sources(mut self, client: &Client, server: &str) -> Result<Self, ClusterError> {
+        let watched = &self.installation.config.scope.namespaces;
         let publishers = kinds::kind(PUBLISHER_KIND)
             .into_iter()
             .flat_map(|kind| self.all(kind.name).map(move |it| (kind, it)));

@@ -61,6 +61,16 @@ pub struct ExportArguments {
     #[arg(long, env = "KFLARE_ACCOUNT_REF", value_name = "NAME", value_parser = resource_name)]
     pub account_ref: Option<String>,
 
+    /// Print merge patches for the cluster's resources whose objects differ in Cloudflare
+    ///
+    /// Each has Cloudflare's values of the fields that differ. The settings and tokens are those of the cluster's operator.
+    #[arg(long, env = "KFLARE_CHANGED", value_parser = BoolishValueParser::new(), conflicts_with_all = ["kinds", "zone", "namespace", "output", "observe", "account_ref", "from_zone_file", "from_external_dns", "from_cloudflared"])]
+    pub changed: bool,
+
+    /// With --changed, the namespace of the operator, if the cluster has several
+    #[arg(long, env = "KFLARE_OPERATOR_NAMESPACE", value_name = "NAME", value_parser = namespace)]
+    pub operator_namespace: Option<String>,
+
     /// Convert a BIND zone file, or - for standard input, to DNSRecords
     ///
     /// This needs no account and no token. The records are adopted if they exist, and otherwise created. If the file does
@@ -95,7 +105,7 @@ impl ExportArguments {
     pub(crate) fn account_id(&self) -> anyhow::Result<&str> {
         let id = self.account_id.as_deref();
         let id = id.context(
-            "nothing to export: pass --account-id ID, --from-zone-file FILE, --from-external-dns FILE or --from-cloudflared FILE",
+            "nothing to export: pass --account-id ID, --changed, --from-zone-file FILE, --from-external-dns FILE or --from-cloudflared FILE",
         )?;
         account_id(id)
     }
@@ -176,7 +186,7 @@ fn directory(text: &str) -> Result<PathBuf, &'static str> {
     }
 }
 
-const USAGE: &str = "kflare export --account-id <ID> [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]\n       kflare export --from-cloudflared <FILE> [OPTIONS]";
+const USAGE: &str = "kflare export --account-id <ID> [OPTIONS]\n       kflare export --changed [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]\n       kflare export --from-cloudflared <FILE> [OPTIONS]";
 
 const EXAMPLES: &str = "\
 kflare export only reads from Cloudflare, and needs no cluster. Applying the manifests of an account changes nothing
@@ -191,6 +201,9 @@ Examples:
 
   # Print the DNS records of all zones, for an existing CloudflareAccount
   kflare export --account-id ID --kinds DNSRecord --account-ref main
+
+  # Keep the edits that were made in the dashboard
+  kflare export --changed
 
   # Convert the zone file of another DNS provider
   kflare export --from-zone-file example.com.zone > records.yaml

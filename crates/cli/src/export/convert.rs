@@ -20,7 +20,7 @@ use crate::manifest::apply::is_too_large;
 use crate::output::progress::ProgressHandle;
 
 /// The distance between the priorities of neighbouring rules, which leaves room to insert others.
-const PRIORITY_STEP: usize = 10;
+pub(super) const PRIORITY_STEP: usize = 10;
 
 /// The manifest of one resource, preceded by that of its ConfigMap if it has one.
 #[derive(Debug)]
@@ -283,7 +283,7 @@ fn network_grants(inventory: &Inventory, namespace: &str) -> Value {
     grants.into()
 }
 
-fn config_map(metadata: Value, data: &Data) -> Value {
+pub(super) fn config_map(metadata: Value, data: &Data) -> Value {
     let mut config_map = json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata });
     for (key, bytes) in &data.entries {
         match std::str::from_utf8(bytes).ok().filter(|text| yaml::is_printable(text)) {

@@ -1,6 +1,6 @@
-//! Keeps two sorts of objects out of an export: DNS records that have their content from a Secret, and the Access applications
-//! that kflare keeps for the annotation `kflare.dev/login`. Cloudflare shows neither fact, so the cluster and the ownership registry
-//! are asked.
+//! Keeps three sorts of objects out of an export: DNS records that have their content from a Secret, the Access applications that
+//! kflare keeps for the annotation `kflare.dev/login`, and its default tunnel. Cloudflare shows none of these facts, so the cluster
+//! and the ownership registry are asked.
 
 use std::collections::BTreeSet;
 
@@ -17,10 +17,10 @@ use plan::registry::Registry;
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
-use super::object::{Inventory, Object, RECORD, State, ZONE};
+use super::object::{Inventory, Object, RECORD, State, TUNNEL, ZONE};
 use super::read::CONCURRENT_READS;
 use crate::cloudflare::objects;
-use crate::cluster::{ClusterError, list};
+use crate::cluster::{ClusterError, Installation, leader, list};
 
 /// The most zones that are searched for the registry, besides those that are exported.
 const ZONES_SEARCHED_MAX: usize = 100;
@@ -39,6 +39,10 @@ pub(crate) async fn mark(
     account: &str,
     cluster: impl Future<Output = Result<(Client, String), ClusterError>>,
 ) {
+    let cluster = cluster.await.ok();
+    if let Some((client, server)) = &cluster {
+        mark_default_tunnel(inventory, client, server).await;
+    }
     let has_kind = |name| inventory.objects.iter().any(|object| object.kind().name == name);
     let has_records = has_kind(RECORD);
     if !has_records && !has_kind(APPLICATION_KIND) {
@@ -46,9 +50,9 @@ pub(crate) async fn mark(
     }
     let mut registry = Registry { account: account.to_owned(), ..Registry::default() };
     registry.fold(registry_records(inventory, reader, account, has_records).await.into_iter(), false);
-    let withheld = match cluster.await {
-        Ok((client, server)) => withheld_by_cluster(&client, &server, account).await,
-        Err(_) => None,
+    let withheld = match &cluster {
+        Some((client, server)) => withheld_by_cluster(client, server, account).await,
+        None => None,
     };
     if has_records && withheld.is_none() && registry.clusters.is_empty() {
         inventory.notes.push(
@@ -70,6 +74,24 @@ pub(crate) async fn mark(
                     Some(format!("kflare creates it for a route's annotation {}", names::LOGIN));
             }
             _ => {}
+        }
+    }
+}
+
+/// Before its first route, no DNS record shows whose tunnel it is. A Tunnel would copy its token into the user's namespace.
+async fn mark_default_tunnel(inventory: &mut Inventory, client: &Client, server: &str) {
+    if !inventory.objects.iter().any(|object| object.kind().name == TUNNEL && object.is_exportable()) {
+        return;
+    }
+    let Ok(operator) = Installation::in_namespace(client, server, None).await else { return };
+    let lease = leader::annotations(client, server, &operator.lease).await.unwrap_or_default();
+    let name =
+        operator.config.routing.as_ref().and_then(|routing| Some(routing.flags.as_ref()?.name.as_str()));
+    for tunnel in inventory.objects.iter_mut().filter(|object| object.kind().name == TUNNEL) {
+        if lease.get(names::TUNNEL_TAKEN).is_some_and(|id| id == tunnel.id())
+            || name == Some(text(&tunnel.wire, "name"))
+        {
+            tunnel.obstacle.get_or_insert_with(|| "it is kflare's default tunnel".to_owned());
         }
     }
 }

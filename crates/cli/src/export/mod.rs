@@ -2,6 +2,7 @@
 //! and converts them to manifests.
 
 pub mod arguments;
+pub(crate) mod changed;
 pub mod cloudflared;
 pub(crate) mod convert;
 pub(crate) mod coverage;

@@ -107,6 +107,8 @@ pub(crate) struct Unread {
     pub(crate) list: Rc<ObjectList>,
     pub(crate) parent: Option<usize>,
     pub(crate) why: String,
+    /// Whether a permission would help.
+    pub(crate) lacks_permission: bool,
 }
 
 /// The Page Rules of the exported zones, which have no kind.

@@ -222,7 +222,8 @@ impl Reading<'_> {
             && list.kind.routes.zone.is_some_and(|zone| zone.needs_zone_permission);
         let on = if is_in_zone { GrantedOn::Zone } else { list.kind.permissions.read.on };
         let why = refusal_on(list.kind, on, fault)?;
-        self.inventory.unread.push(Unread { list: Rc::clone(list), parent, why });
+        let lacks_permission = matches!(fault, ReadFault::Api(error) if error.may_lack_permission() && !error.has_code(NOT_ENABLED));
+        self.inventory.unread.push(Unread { list: Rc::clone(list), parent, why, lacks_permission });
         Ok(())
     }
 

@@ -31,6 +31,12 @@ impl std::fmt::Debug for Overrides {
 }
 
 impl Overrides {
+    /// Reads the variables of `kflare run`, for a command that has none of its flags.
+    pub(crate) fn of_environment() -> Self {
+        let of_run = operator_flags::read_variables(|name| std::env::var(name).ok());
+        Self { command_line: Values::new(), environment: Values::new(), of_run }
+    }
+
     pub(crate) fn has(&self, id: &str) -> bool {
         self.command_line.contains_key(id) || self.environment.contains_key(id)
     }
@@ -48,7 +54,7 @@ impl FromArgMatches for Overrides {
         Ok(Self {
             command_line: values(matches, ValueSource::CommandLine),
             environment: values(matches, ValueSource::EnvVariable),
-            of_run: operator_flags::read_variables(|name| std::env::var(name).ok()),
+            ..Self::of_environment()
         })
     }
 

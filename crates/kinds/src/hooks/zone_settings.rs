@@ -59,6 +59,10 @@ fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>
     };
     // Development mode ends by itself, and a manifest would keep turning it on.
     defaults["development_mode"] = wire["development_mode"].clone();
+    // Under Attack mode is an emergency measure, which a manifest would keep on.
+    if wire["security_level"] == "under_attack" {
+        defaults["security_level"] = wire["security_level"].clone();
+    }
     // In the automatic mode Cloudflare raises `ssl` by itself, and a manifest would lower it again.
     if wire["ssl_automatic_mode"] == "auto" {
         defaults["ssl"] = wire["ssl"].clone();

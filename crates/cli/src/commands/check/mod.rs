@@ -6,6 +6,7 @@
 mod accounts;
 mod arguments;
 mod causes;
+mod drift;
 mod gateways;
 mod groups;
 mod hosts;
@@ -49,6 +50,7 @@ use self::report::{Report, Verdict};
 use self::token::TokenCheck;
 use self::visit::Visits;
 use crate::cloudflare::calls::Calls;
+use crate::cloudflare::replay::Replay;
 use crate::cluster::{ClusterError, EVENT, Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::flags::cloudflare_url;
 use crate::manifest;
@@ -179,6 +181,8 @@ impl Check {
         let snapshot =
             Snapshot::read(&client, &server, operator).await?.with_health(&client, &server).await?;
         causes::of_frozen_accounts(&mut report, &snapshot);
+        // The dry run for drift and the comparison of hosts make many of the same reads.
+        let cloudflare = Replay::default().over(cloudflare);
         Self { client, server, cloudflare, has_url, snapshot, visits }.all(&mut report).await;
         Ok(report)
     }
@@ -233,6 +237,9 @@ impl Check {
             causes::of_routes(report, of, &routes, &snapshot.events, &hosts.all);
         }
         gateways::report_dropping(report, served.dropping, &hosts.all);
+        if asks_cloudflare {
+            Box::pin(self.drift(report)).await;
+        }
         hosts.report(report, snapshot);
         self.visit(report, &hosts).await;
         // Without a Deployment, the line about the operator has named the variables.

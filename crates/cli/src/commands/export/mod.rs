@@ -21,10 +21,11 @@ use operator::reader::Reader;
 use operator::telemetry::log;
 
 use crate::cloudflare::TOKEN;
-use crate::cloudflare::calls::Calls;
+use crate::cloudflare::calls::{Calls, is_cloudflare};
+use crate::cluster::{Installation, Snapshot};
 use crate::export::arguments::ExportArguments;
 use crate::export::object::Inventory;
-use crate::export::{Converted, cloudflared, convert, external_dns, in_cluster, read, zone_file};
+use crate::export::{Converted, changed, cloudflared, convert, external_dns, in_cluster, read, zone_file};
 use crate::flags::cloudflare_url;
 use crate::flags::manifests::ManifestArguments;
 use crate::manifest::{self, source};
@@ -36,8 +37,11 @@ pub(crate) fn execute(arguments: &ExportArguments, calls: &Arc<Calls>) -> anyhow
     log::begin(log::Level::Error, log::Format::Text);
     let (account, namespace) =
         (arguments.account_ref.as_deref().unwrap_or("main"), arguments.namespace.as_deref());
+    if arguments.changed {
+        return print(&read_changes(arguments, calls)?);
+    }
     if let Some(path) = &arguments.from_external_dns {
-        let manifests = manifest::read(&[path.to_owned()], &ManifestArguments::default())?;
+        let manifests = manifest::read(std::slice::from_ref(path), &ManifestArguments::default())?;
         let objects = Vec::from_iter(manifests.into_iter().map(|it| it.object));
         return print(&external_dns::publishers(&objects, account, namespace)?);
     }
@@ -106,6 +110,29 @@ pub fn records_of(
 ) -> Result<Vec<serde_json::Value>, String> {
     let inventory = zone_file::read(path, text, zone).map_err(|error| format!("{error:#}"))?;
     Ok(inventory.objects.into_iter().filter(|it| it.is_exportable()).map(|it| it.wire).collect())
+}
+
+fn read_changes(arguments: &ExportArguments, calls: &Arc<Calls>) -> anyhow::Result<Converted> {
+    cloudflare_url::check(&arguments.cloudflare_api_url)?;
+    let transport = calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?;
+    let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+    let progress = Progress::begin("comparing the cluster with Cloudflare");
+    let converted = runtime.block_on(Box::pin(async {
+        let (client, server) = arguments.cluster.connect().await?;
+        let operator =
+            Installation::in_namespace(&client, &server, arguments.operator_namespace.as_deref()).await?;
+        let snapshot =
+            Snapshot::read(&client, &server, operator).await?.with_sources(&client, &server).await?;
+        if snapshot.is_sandbox && is_cloudflare(&arguments.cloudflare_api_url) {
+            bail!("this is the sandbox; set CLOUDFLARE_API_URL as it shows");
+        }
+        changed::patches(&client, transport, &snapshot).await
+    }));
+    drop(progress);
+    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+    runtime.shutdown_background();
+    calls.check()?;
+    converted
 }
 
 fn read_account(

@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 
 use super::files;
+use crate::cloudflare::token_form::TokenForm;
 use crate::export::arguments::ExportArguments;
 use crate::export::convert::Document;
 use crate::export::coverage;
@@ -85,7 +86,7 @@ pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> St
     }
     let mut unread: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
     let relevant = inventory.relevant.borrow();
-    for Unread { list, parent, why } in
+    for Unread { list, parent, why, .. } in
         inventory.unread.iter().filter(|it| relevant.contains(it.list.kind.name))
     {
         let parent = parent.map(|at| &inventory.objects[at]).filter(|parent| parent.parent.is_some());
@@ -94,17 +95,57 @@ pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> St
         places.extend(parent.map(|parent| inventory.title(parent)).or_else(variant));
         places.dedup();
     }
-    let unread = unread.into_iter().map(|((kind, why), places)| match places.is_empty() {
-        true => format!("{kind}: {why}"),
-        false => format!("{kind} in {}: {why}", places.join(", ")),
-    });
+    // Several kinds can need the same permission.
+    let mut kinds_by_cause: BTreeMap<(&str, Vec<String>), Vec<&str>> = BTreeMap::new();
+    for ((kind, why), places) in unread {
+        kinds_by_cause.entry((why, places)).or_default().push(kind);
+    }
+    let mut unread =
+        Vec::from_iter(kinds_by_cause.into_iter().map(|((why, places), kinds)| match places.is_empty() {
+            true => format!("{}: {why}", kinds.join(", ")),
+            false => format!("{} in {}: {why}", kinds.join(", "), places.join(", ")),
+        }));
+    unread.sort();
     let page_rules = inventory.page_rules.unread.iter();
     let page_rules = page_rules.map(|(why, zones)| format!("Page Rules in {}: {why}", zones.join(", ")));
     let parts =
         inventory.unread_parts.iter().map(|(what, places)| format!("In {}: {what}", places.join(", ")));
     section("Skipped:", skipped)
-        + &section("Could not be read:", unread.chain(page_rules).chain(parts).collect())
+        + &section("Could not be read:", unread.into_iter().chain(page_rules).chain(parts).collect())
+        + &token_link(inventory, arguments)
         + &left_out(inventory, arguments)
+}
+
+/// Links to a token that may read every selected kind, if this one lacks a permission.
+fn token_link(inventory: &Inventory, arguments: &ExportArguments) -> String {
+    let relevant = inventory.relevant.borrow();
+    if !inventory
+        .unread
+        .iter()
+        .any(|unread| unread.lacks_permission && relevant.contains(unread.list.kind.name))
+    {
+        return String::new();
+    }
+    let kinds = kinds::KINDS.iter().filter(|kind| arguments.includes(kind) && !kind.traits().is_credential);
+    let of_kind = |kind: &&kinds::Kind| {
+        let of_fields = kind.fields.iter().filter_map(|field| Some(field.own_call?.permission));
+        let of_settings = kind.settings().endpoints.iter().map(|endpoint| endpoint.permission);
+        Vec::from_iter(of_fields.chain(of_settings).chain([kind.permissions.read]))
+    };
+    // A permission that has no level for reading would also let the token write.
+    let readable = kinds.flat_map(of_kind).filter(|permission| permission.reads.ends_with(": Read"));
+    let mut needed = Vec::new();
+    for permission in readable.map(|permission| (permission.reads, permission.on)) {
+        if !needed.contains(&permission) {
+            needed.push(permission);
+        }
+    }
+    let form = TokenForm::of(needed);
+    let mut lines = vec![form.url];
+    if !form.by_hand.is_empty() {
+        lines.push(format!("Add these yourself: {}", form.by_hand.join(", ")));
+    }
+    section("To export those too, create a token that only reads:", lines)
 }
 
 /// Says which files replace Page Rules, and why the other Page Rules have no replacement.

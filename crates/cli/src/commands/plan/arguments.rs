@@ -264,7 +264,7 @@ Examples:
   # Write a pull request comment that includes the effect of removed files
   kflare plan -k cloudflare/ --prune -l team=platform -o markdown
 
-  # Fail if a host goes down or away, or if strangers would reach any but this one
+  # Fail if a host goes down or away, or if strangers reach any but this one
   kflare plan -f apps/ --fail-on down,public,new-public,withdrawn \\
     --allow-public www.example.com
 

@@ -9,9 +9,9 @@ use super::dry_run::{DryRun, Planner};
 use super::finding::Findings;
 use super::gaps::{self, ForeignRoutes};
 use super::overlay::OverlayError;
-use super::replay::Replay;
 use super::routing_inputs::RoutingInputs;
 use super::{PlanRequest, attribution, visitors};
+use crate::cloudflare::replay::Replay;
 use crate::preview::routes::RoutingPlan;
 use crate::preview::routing_objects::{Live, Overlaid};
 

@@ -27,7 +27,6 @@ mod pauses;
 mod people;
 mod phase_table;
 mod phases;
-mod replay;
 mod risks;
 pub(crate) mod routing_inputs;
 mod settings;

@@ -5,6 +5,7 @@ mod account;
 mod again;
 mod annotation;
 mod bind;
+mod changed;
 mod coverage;
 mod external_dns;
 pub(crate) mod fill;

@@ -93,7 +93,8 @@ fn an_empty_list_proves_nothing_without_the_permission() {
             .set_token(TOKEN, Token::all(ACCOUNT_ID).with_permissions([Permission::AccountSettingsEdit]));
         let summary = export(world, "").await.unwrap().summary;
         for kind in ["Tunnel", "AccessApplication", "AccessGroup", "AccessServiceToken"] {
-            assert!(summary.contains(&format!("  {kind}: the token needs")), "{summary}");
+            let mut unread = summary.lines().filter_map(|line| line.split_once(": the token needs"));
+            assert!(unread.any(|(kinds, _)| kinds.trim().split(", ").any(|name| name == kind)), "{summary}");
         }
     });
 }
