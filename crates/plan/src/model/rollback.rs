@@ -72,6 +72,12 @@ pub(crate) fn stamped_generation(resource: &Resource) -> Option<i64> {
     recorded(resource)?.split('-').next()?.parse().ok()
 }
 
+/// Whether the spec has changed since it was last in sync.
+#[must_use]
+pub fn has_unapplied_edit(resource: &Resource) -> bool {
+    stamped_generation(resource).is_some_and(|synced| synced < spec_generation(resource))
+}
+
 /// Returns the generation of a resource, the number of values in its spec, and their hash.
 pub(crate) fn stamp(resource: &Resource) -> String {
     let Content { values, hash } = Content::of(&resource.spec);

@@ -31,6 +31,12 @@ impl Allowed {
     pub(super) fn covers(&self, host: &str, path: &str) -> bool {
         self.0.iter().any(|entry| matches_pattern(&entry.host, host, '.') && entry.covers(path))
     }
+
+    /// Like [`Self::covers`], without the entries for a whole host.
+    pub(super) fn names_path(&self, host: &str, path: &str) -> bool {
+        let mut with_path = self.0.iter().filter(|entry| !entry.path.is_empty());
+        with_path.any(|entry| matches_pattern(&entry.host, host, '.') && entry.covers(path))
+    }
 }
 
 impl Entry {

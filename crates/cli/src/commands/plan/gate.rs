@@ -5,11 +5,13 @@ use std::ffi::OsStr;
 
 use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::{Arg, Command, ValueEnum};
+use kinds::names::{LOGIN, PUBLIC};
 use plan::model::listed;
 use plan::trace::{Effect, Entry, Question, VisitorChange};
 
 use super::allowed::Allowed;
 use super::finding::Findings;
+use crate::preview::routes::RoutingPlan;
 
 /// An effect on a host that can fail a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
@@ -95,6 +97,22 @@ impl Gate {
             let open = view.unjudged.iter().filter(|open| open.question == question);
             unjudged.extend(open.map(|open| open.host.clone()).filter(|host| !allowed.covers(host, "/")));
         }
+        if self.effects.contains(&FailOn::Public) {
+            let hosts = findings.served.as_ref().map(RoutingPlan::dropped_logins).unwrap_or_default();
+            failures.extend(named(hosts).map(|hosts| {
+                format!(
+                    "--fail-on public: no route would ask for the login of {hosts} any more; restore annotation {LOGIN}, or set \
+                     {PUBLIC} to \"true\" and pass --allow-public"
+                )
+            }));
+        }
+        if self.effects.contains(&FailOn::Down) {
+            failures.extend(named(self.locked_paths(&view.changes)).map(|paths| {
+                format!(
+                    "--fail-on down: callers of {paths} would have to log in; if you mean it, remove the entry from --allow-public"
+                )
+            }));
+        }
         failures.extend(
             named(unjudged)
                 .map(|hosts| format!("--fail-on: the plan changes {hosts}, and cannot judge the result")),
@@ -105,6 +123,18 @@ impl Gate {
             failures.extend(gaps.map(|why| format!("--fail-on: the plan cannot judge all hosts: {why}")));
         }
         failures
+    }
+
+    /// The paths that get a login, although an entry of their own says that they are public, as for a webhook.
+    fn locked_paths(&self, changes: &[VisitorChange]) -> BTreeSet<String> {
+        let mut locked = BTreeSet::new();
+        for VisitorChange { host, paths, .. } in
+            changes.iter().filter(|change| change.effect == Effect::GetsLogin)
+        {
+            let listed = paths.iter().filter(|path| self.public.names_path(host, path));
+            locked.extend(listed.map(|path| format!("{host}{path}")));
+        }
+        locked
     }
 }
 

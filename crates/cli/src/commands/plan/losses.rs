@@ -52,8 +52,9 @@ impl Losses {
         self.objects.len()
     }
 
+    /// An empty store has no data to lose, whatever is bound to it.
     pub(super) fn may_destroy_data(&self) -> bool {
-        self.count() > 0 || self.is_incomplete
+        self.count() > 0 || self.is_incomplete && !self.is_empty
     }
 
     /// The lines below the deletion in the text output.

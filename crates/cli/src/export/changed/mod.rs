@@ -17,6 +17,7 @@ use kube::Client;
 use operator::Transport;
 use operator::cache::object::difference;
 use operator::preview::{Extent, Scope};
+use plan::model::rollback::has_unapplied_edit;
 use plan::model::{FieldDiff, MemberId};
 use serde_json::{Value, json};
 
@@ -101,8 +102,8 @@ pub(crate) async fn patches(
                 .push(format!("{member} differs in Cloudflare in {fields}; `kflare plan --all` shows how"));
         }
     }
-    let count = all.values().filter(|changed| !changed.documents().is_empty()).count();
-    Ok(Converted { manifests, summary: summary(count, &lacking, &drift, snapshot) })
+    all.retain(|_, changed| !changed.documents().is_empty());
+    Ok(Converted { manifests, summary: summary(&all, &lacking, &drift, snapshot) })
 }
 
 fn fields(diffs: &[FieldDiff]) -> BTreeSet<&'static str> {
@@ -195,11 +196,18 @@ impl Changed<'_> {
     }
 }
 
-fn summary(count: usize, lacking: &[String], drift: &Drift, snapshot: &Snapshot) -> String {
+fn summary(
+    patched: &BTreeMap<MemberId, Changed<'_>>,
+    lacking: &[String],
+    drift: &Drift,
+    snapshot: &Snapshot,
+) -> String {
+    let waiting = patched.iter().filter(|(_, changed)| has_unapplied_edit(changed.resource));
+    let waiting = Vec::from_iter(waiting.map(|(member, _)| member.to_string()));
     let of_resources = drift.unread.iter().map(|(member, why)| format!("{member}: {why}"));
     let of_kinds = snapshot.unread.values().map(ToString::to_string);
     let unread = Vec::from_iter(of_resources.chain(drift.unread_routes.iter().cloned()).chain(of_kinds));
-    let mut out = match count {
+    let mut out = match patched.len() {
         0 if lacking.is_empty() && unread.is_empty() => {
             "No managed object differs in Cloudflare.\n".to_owned()
         }
@@ -209,7 +217,11 @@ fn summary(count: usize, lacking: &[String], drift: &Drift, snapshot: &Snapshot)
             "{count} resources have a patch. Copy their fields into your manifests, and apply them.\n"
         ),
     };
-    for (heading, lines) in [("No patch can keep these edits:", lacking), ("Not compared:", &unread)] {
+    for (heading, lines) in [
+        ("These manifests have a change that still waits, which their patches may undo:", waiting.as_slice()),
+        ("No patch can keep these edits:", lacking),
+        ("Not compared:", &unread),
+    ] {
         if !lines.is_empty() {
             let _ = writeln!(out, "\n{heading}");
             lines.iter().for_each(|line| _ = writeln!(out, "  {}", harmless(line)));

@@ -21,6 +21,8 @@ pub(crate) struct Anyway {
     pub(super) records: BTreeSet<String>,
     /// The routes that are blocked for the same reasons.
     pub(super) routes: BTreeSet<RouteKey>,
+    /// The hosts that keep a login which no route asks for.
+    unasked_logins: BTreeSet<String>,
 }
 
 impl Anyway {
@@ -31,6 +33,11 @@ impl Anyway {
 }
 
 impl RoutingPlan {
+    /// The hosts whose login the manifests no longer ask for. kflare keeps it, but a new cluster would not create it.
+    pub(crate) fn dropped_logins(&self) -> BTreeSet<String> {
+        &unasked_logins(&self.routes) - &self.anyway.unasked_logins
+    }
+
     /// Compares the plan with the `baseline`. The `edited` routes have other manifests than there.
     pub(crate) fn mark_same(&mut self, baseline: &Routes, edited: &BTreeSet<RouteKey>) {
         let (planned, pending) = (rules_by_host(&self.routes), rules_by_host(baseline));
@@ -40,6 +47,7 @@ impl RoutingPlan {
         let pending = BTreeMap::from_iter(baseline.zones.values().flatten().map(|plan| (&plan.host, plan)));
         let same = self.routes.zones.values().flatten().filter(|plan| pending.get(&plan.host) == Some(plan));
         self.anyway.records = same.map(|plan| plan.host.clone()).collect();
+        self.anyway.unasked_logins = unasked_logins(baseline);
         for (route, notices) in &self.routes.notices {
             let known = baseline.notices.get(route).map_or(&[][..], Vec::as_slice);
             let is_known = |notice: &Notice| known.iter().any(|other| other.reason() == notice.reason());
@@ -49,6 +57,14 @@ impl RoutingPlan {
             }
         }
     }
+}
+
+fn unasked_logins(routes: &Routes) -> BTreeSet<String> {
+    let host = |notice: &Notice| match notice {
+        Notice::LoginUnasked { host, .. } => Some(host.clone()),
+        _ => None,
+    };
+    routes.notices.values().flatten().filter_map(host).collect()
 }
 
 /// Returns the desired rules of each host, each with the ID of its tunnel. The catch-all rule has the host `*`.

@@ -54,6 +54,7 @@ impl Notice {
             | Self::HostNotAllowed { host, .. }
             | Self::HostAddedTooLate { host, .. }
             | Self::HostFiltered { host }
+            | Self::LoginUnasked { host, .. }
             | Self::NotRemoved { host, .. }
             | Self::RemovalWaits { host, .. } => usual(Scope::host(host)),
             // These reasons usually mean an outage, but the host is still served.

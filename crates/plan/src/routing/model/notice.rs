@@ -330,6 +330,14 @@ pub enum Notice {
         "host {0:?} stays on its previous tunnel, where it is still served, until a cloudflared connects to the new one; start cloudflared, or change the class or the tunnel name back"
     )]
     MoveWaits(String),
+    /// A host keeps its login, although no route asks for it any more.
+    #[error("{text}")]
+    LoginUnasked {
+        /// The hostname.
+        host: String,
+        /// The message.
+        text: String,
+    },
     /// The route was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
     #[error(
         "kflare no longer serves this {0}'s class and has removed its tunnel rules and DNS records; if this is unintended, check {1}"
@@ -423,6 +431,7 @@ impl Notice {
             Self::Released(..) => Reason::Released,
             Self::DeletionFrozen(_) | Self::StillPublic(_) => Reason::DeletionBlocked,
             Self::ZoneInactive(_) => Reason::ZoneNotActive,
+            Self::LoginUnasked { .. } => Reason::AnnotationNotEnforced,
             Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
             Self::ConfigurationNotApplied(_) => Reason::ConfigurationNotApplied,
             Self::NotWritten(_)
@@ -444,6 +453,7 @@ impl Notice {
             && !matches!(
                 self,
                 Self::OfSource(Severity::Advisory, ..)
+                    | Self::LoginUnasked { .. }
                     | Self::TagsIgnored(_)
                     | Self::RulesOverwritten
                     | Self::ZoneInactive(_)

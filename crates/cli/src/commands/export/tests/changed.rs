@@ -189,6 +189,7 @@ const EDITS: &str = r#"annotate cloudflareaccount/main kflare.dev/management-pol
     cf set zone-settings example.com {"security_level": "under_attack", "min_tls_version": "1.0"}
     cf set worker api {"content": "export default { fetch() { return hotfix(); } }"}
     cf set rule wafcustomrule/a enabled=false
+    patch dnsrecord/www {"spec": {"comment": "applied during the freeze"}}
     advance 2h"#;
 
 #[test]
@@ -204,7 +205,7 @@ fn an_incident_is_seen_frozen_and_kept() {
         runner.world.crash();
         expect_test::expect![[r#"
             warn  DNSRecord default/proof: differs in Cloudflare in content; resuming will revert it
-            warn  DNSRecord default/www: differs in Cloudflare in content; resuming will revert it
+            warn  DNSRecord default/www: differs in Cloudflare in comment, content; resuming will revert it
             warn  WAFCustomRule default/a: differs in Cloudflare in enabled; resuming will revert it
             warn  WorkerScript default/api: differs in Cloudflare in script; resuming will revert it
             warn  ZoneSettings default/all: differs in Cloudflare in minTLSVersion; resuming will revert it

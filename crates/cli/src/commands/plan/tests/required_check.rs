@@ -92,6 +92,15 @@ fn a_public_path_excuses_nothing_else_of_its_host() {
         let opened = N8N.replace("kflare.dev/login: \"you@example.com\"", "kflare.dev/public: \"true\"");
         gate(world, &["--allow-public", N8N_PATHS], &opened).await.fails(&["--fail-on public"]);
         gate(world, &["--allow-public", "n8n.example.com"], &opened).await.passes(&[]);
+        let unasked = N8N.replace("kflare.dev/login: \"you@example.com\"", "example.com/team: a");
+        let dropped = gate(world, &["--allow-public", N8N_PATHS], &unasked).await;
+        dropped.fails(&["no route would ask for the login of n8n.example.com any more"]);
+        let bypass = String::from_iter(
+            N8N.split_inclusive("\n---\n").filter(|part| part.contains("decision: bypass")),
+        );
+        let locked = gate(world, &["--delete", "--allow-public", N8N_PATHS], &bypass).await;
+        locked.fails(&["--fail-on down: callers of ", "n8n.example.com/webhook"]);
+        gate(world, &["--delete"], &bypass).await.passes(&["gets a login"]);
         // A host that has nothing but this path.
         let hook = ingress(CLASS, "web", "").replace("path: /,", "path: /hook,");
         gate(world, &[], &hook).await.fails(&["strangers would reach shop.example.com/hook;"]);
@@ -130,6 +139,21 @@ fn a_deletion_that_was_confirmed_in_the_cluster_is_no_loss() {
         gate(world, &[], &confirmed).await.passes(&[]);
         apply(world, &confirmed);
         gate(world, &flags, &store()).await.passes(&["1 to delete"]);
+    });
+}
+
+#[test]
+fn an_empty_store_is_no_loss_although_the_token_cannot_see_its_workers() {
+    installed(&store(), async |world| {
+        let permissions = ["Account Settings Read", "Zone Read", "DNS Read", "Workers KV Storage Read"];
+        let token = sandbox::cloudflare::Token::all(harness::world::ACCOUNT_ID);
+        world.cloudflare.set_token(
+            harness::world::TOKEN,
+            token.with_permissions(permissions.map(|name| name.parse().unwrap())),
+        );
+        gate(world, &["--delete"], &store()).await.passes(&["1 to delete", "Not checked"]);
+        world.cloudflare.set_object("kv", "carts", &json!({"keys": 3})).unwrap();
+        gate(world, &["--delete"], &store()).await.fails(&[]);
     });
 }
 

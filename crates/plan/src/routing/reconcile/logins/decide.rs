@@ -17,7 +17,7 @@ use crate::routing::index::GatewayApi;
 use crate::routing::index::logins::LoginRoutes;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::model::login::{Created, LoginRequest, route_entry, spec_digest};
-use crate::routing::model::{Application, Moment, RouteState};
+use crate::routing::model::{Application, Moment, Notice, RouteState};
 use crate::routing::reconcile::UnitContext;
 use crate::routing::source::declared_hosts;
 
@@ -266,7 +266,12 @@ impl<'a, 'c> Planner<'a, 'c> {
                         "host {:?} still needs the login of {APPLICATION_KIND} {key}; {fix}",
                         key.name
                     );
-                    self.logins.advise(&route.key, &key.name, text);
+                    if routes.asking.is_empty() {
+                        self.logins
+                            .warn(&route.key, Notice::LoginUnasked { host: key.name.to_string(), text });
+                    } else {
+                        self.logins.advise(&route.key, &key.name, text);
+                    }
                 } else if is_former && !application.is_pending && !created.is_deleting {
                     self.logins.close(&route.key, &key.name, &format!("its login is not Ready; {fix}"));
                 }
