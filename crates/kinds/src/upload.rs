@@ -18,6 +18,9 @@ pub const HIDDEN: &str = "(hidden)";
 /// an upload without them succeeds.
 pub const APPLIED_REFERENCES: &str = "appliedReferences";
 
+/// The status field with a hash of each secret of the last upload.
+pub const APPLIED_SECRETS: &str = "appliedSecrets";
+
 /// The status field with the [named entries](crate::table::hooks::Conversion::named_entries) that kflare manages.
 pub const APPLIED_ENTRIES: &str = "appliedEntries";
 

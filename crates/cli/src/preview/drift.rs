@@ -29,6 +29,8 @@ pub(crate) enum Difference {
     Fields(Vec<FieldDiff>, Option<Secret>),
     /// It is gone, and kflare would create it again.
     Deleted,
+    /// It is a token that no longer works, and kflare would issue another.
+    Revoked,
     /// In a way that kflare cannot revert, as this message says.
     Blocking(String),
 }
@@ -86,6 +88,9 @@ impl Drift {
                     // An API token is renewed by creating another.
                     Write::Create(_) if !kind.traits().is_credential => {
                         self.resources.insert(part.member.clone(), Difference::Deleted);
+                    }
+                    Write::Create(_) if !plan::shape::replaces_working_token(&part.why) => {
+                        self.resources.insert(part.member.clone(), Difference::Revoked);
                     }
                     Write::Update(..) | Write::Move(_) if !diffs.is_empty() => {
                         let none = || Difference::Fields(Vec::new(), found.tokens.get(cred).cloned());
@@ -150,6 +155,7 @@ impl Difference {
                 format!("differs in Cloudflare in {}", names.join(", "))
             }
             Self::Deleted => "was deleted in Cloudflare".to_owned(),
+            Self::Revoked => "no longer has a working token".to_owned(),
             Self::Blocking(message) => format!("differs in Cloudflare: {message}"),
         }
     }

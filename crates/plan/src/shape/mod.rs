@@ -14,7 +14,7 @@ mod singleton;
 mod status;
 mod switches;
 mod token;
-pub(crate) mod under_attack;
+pub mod under_attack;
 mod upload;
 
 use kinds::Kind;
@@ -35,6 +35,7 @@ pub(crate) use self::publisher::{record as record_publication, record_filters};
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;
 pub(crate) use self::status::{record_last_seen, record_object, stored_forms};
+pub use self::token::replaces_working_token;
 use crate::model::{Member, Part, Snapshot};
 
 /// Returns the driver for a kind.

@@ -24,8 +24,22 @@ fn is_on(kind: &Kind, live: &Value) -> bool {
     value(LEVEL).is_some_and(|level| level == MODE) && value(ENABLED) != Some(&Value::Bool(false))
 }
 
-fn asks_for_it(resource: &Resource) -> bool {
-    resource.spec[LEVEL] == MODE && resource.spec[ENABLED] != false
+fn asks_for_it(spec: &Value) -> bool {
+    spec[LEVEL] == MODE && spec[ENABLED] != false
+}
+
+/// Takes the mode out of a `proposed` spec, unless the present `spec` asks for it. A manifest would keep turning it on.
+pub fn leave_out(proposed: &mut Value, spec: &Value) {
+    if !asks_for_it(proposed) || asks_for_it(spec) {
+        return;
+    }
+    let Some(fields) = proposed.as_object_mut() else { return };
+    for name in [LEVEL, ENABLED] {
+        match spec.get(name) {
+            Some(value) => fields.insert(name.to_owned(), value.clone()),
+            None => fields.remove(name),
+        };
+    }
 }
 
 fn has_asked_for_it(resource: &Resource) -> bool {
@@ -34,7 +48,7 @@ fn has_asked_for_it(resource: &Resource) -> bool {
 
 /// Whether the mode is on, and only a person may end it.
 fn stays_on(kind: &Kind, resource: &Resource, live: &Value) -> bool {
-    is_on(kind, live) && !asks_for_it(resource) && !has_asked_for_it(resource)
+    is_on(kind, live) && !asks_for_it(&resource.spec) && !has_asked_for_it(resource)
 }
 
 fn stays_on_for(member: &Member) -> bool {
@@ -52,10 +66,11 @@ pub(super) fn desired<'d>(
         return Cow::Borrowed(desired);
     }
     let mut desired = desired.clone();
-    for (name, value) in [(LEVEL, json!(MODE)), (ENABLED, json!(true))] {
-        if let Some(field) = kind.field(name) {
+    // With another expression, the mode would end for the requests that a person has chosen.
+    for field in [LEVEL, ENABLED, "expression"].into_iter().filter_map(|name| kind.field(name)) {
+        if let Some(value) = live.pointer(field.wire) {
             put(&mut desired.body, field.wire, value.clone());
-            put(&mut desired.canonical, field.wire, value);
+            put(&mut desired.canonical, field.wire, value.clone());
         }
     }
     Cow::Owned(desired)
@@ -88,7 +103,7 @@ pub(crate) fn condition(member: &Member, now: Timestamp) -> Option<Value> {
     let applies = match member.live.seen() {
         Some(live) if !is_unread(member, wire) => {
             is_on(kind, live)
-                && (has_asked_for_it(object) || asks_for_it(object) && !policy::is_observed(member))
+                && (has_asked_for_it(object) || asks_for_it(&object.spec) && !policy::is_observed(member))
         }
         _ => has_asked_for_it(object),
     };

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use cf_api::request::{File, Form, Method, Request as Call};
 use kinds::table::{Field, UploadRoute};
-use kinds::upload::{APPLIED_REFERENCES, Existing, Upload};
+use kinds::upload::{APPLIED_REFERENCES, APPLIED_SECRETS, Existing, Upload};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
@@ -101,9 +101,17 @@ fn is_as_exported(member: &Member, live: &Value) -> bool {
         Some(member.upload()?.exported_hash(modified))
     };
     let is_unrecorded = member.kind.uploaded_at(&member.object).is_none()
-        || member.kind.content_routes().is_some_and(|route| is_modified(member, &route, live));
+        || member.kind.content_routes().is_some_and(|route| is_modified(member, &route, live))
+            && !has_rotated_secret(member);
     is_unrecorded
         && member.object.annotation(names::EXPORTED_HASH).is_some_and(|it| hash().as_deref() == Some(it))
+}
+
+/// Whether a Secret has another value than at kflare's last upload.
+fn has_rotated_secret(member: &Member) -> bool {
+    let hashes = member.upload().and_then(|upload| upload.receipt.get(APPLIED_SECRETS)?.as_object());
+    let recorded = &member.object.status[APPLIED_SECRETS];
+    hashes.into_iter().flatten().any(|(name, hash)| recorded.get(name).is_some_and(|former| former != hash))
 }
 
 /// Whether the object was modified after kflare's last upload. An earlier time comes from a read that lags behind.

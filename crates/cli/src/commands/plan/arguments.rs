@@ -95,13 +95,13 @@ pub struct PlanArguments {
     ///
     /// Separate them with commas, spaces or line breaks. An entry such as n8n.example.com/webhook excuses only that path and
     /// those below it. A * stands for any characters within one label, as in *.preview.example.com or pr-*.example.com.
-    #[arg(long, env = "KFLARE_ALLOW_PUBLIC", value_name = "HOST", value_parser = Allowed::parse)]
+    #[arg(long, env = "KFLARE_ALLOW_PUBLIC", value_name = "HOST", value_parser = Allowed::parse, allow_hyphen_values = true)]
     pub allow_public: Vec<Allowed>,
 
     /// Hosts or paths that may be withdrawn despite --fail-on (repeatable, or a list)
     ///
     /// The entries are as for --allow-public.
-    #[arg(long, env = "KFLARE_ALLOW_WITHDRAWN", value_name = "HOST", value_parser = Allowed::parse)]
+    #[arg(long, env = "KFLARE_ALLOW_WITHDRAWN", value_name = "HOST", value_parser = Allowed::parse, allow_hyphen_values = true)]
     pub allow_withdrawn: Vec<Allowed>,
 
     /// Path to the kubeconfig file

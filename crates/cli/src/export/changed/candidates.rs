@@ -5,6 +5,7 @@ use kinds::{Kind, Resource, names};
 use kube::Client;
 use operator::preview::Secrets;
 use plan::model::FieldDiff;
+use plan::shape::under_attack;
 use serde_json::{Map, Value, json};
 
 use super::POSITION;
@@ -28,8 +29,9 @@ pub(super) struct Candidate {
 }
 
 impl Candidate {
-    /// Adds the defaults that the API server would add. Returns false if it would reject the spec.
+    /// Leaves out Under Attack mode, and adds the API server's defaults. Returns false if that would reject the spec.
     pub(super) fn admit(&mut self, kind: &Kind, resource: &Resource, verifier: &Verifier) -> bool {
+        under_attack::leave_out(&mut self.spec, &resource.spec);
         let mut whole = manifest(kind, resource);
         whole["metadata"] = json!({ "name": resource.metadata.name });
         whole["spec"] = self.spec.clone();
@@ -126,8 +128,11 @@ fn related(kind: &Kind, spec: &Value, name: &'static str) -> Vec<&'static str> {
     let mut names =
         Vec::from_iter(kind.fields.iter().filter(|other| overlaps(other.wire)).map(|other| other.name));
     for reference in kind.references.iter().filter(|reference| !reference.parent) {
-        let group =
-            Vec::from_iter([Some(reference.field), reference.by_name, reference.by_id].into_iter().flatten());
+        let group = Vec::from_iter(
+            [Some(reference.field), reference.by_name, reference.by_id, reference.fails_over]
+                .into_iter()
+                .flatten(),
+        );
         if group.iter().any(|member| names.contains(member)) {
             names.extend(group.into_iter().filter(|member| !member.contains(['.', '['])));
         }

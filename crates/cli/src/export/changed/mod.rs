@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use anyhow::anyhow;
+use kinds::upload::APPLIED_SECRETS;
 use kinds::{Kind, Resource, names};
 use kube::Client;
 use operator::Transport;
@@ -67,7 +68,7 @@ pub(crate) async fn patches(
             _ if names::is_login(resource) => {
                 format!("; it is the login of a route's annotation {}, so change that", names::LOGIN)
             }
-            Difference::Deleted => "; remove its manifest".to_owned(),
+            Difference::Deleted | Difference::Revoked => "; remove its manifest".to_owned(),
             Difference::Blocking(_) => String::new(),
             Difference::Fields(diffs, token) => {
                 let proposed = match live.export(kind, resource, token.as_ref()).await {
@@ -168,7 +169,7 @@ async fn try_next(
             _ if after.unread.contains_key(member) => continue,
             None => BTreeSet::new(),
             Some(Difference::Fields(diffs, _)) => fields(diffs),
-            Some(Difference::Deleted | Difference::Blocking(_)) => continue,
+            Some(Difference::Deleted | Difference::Revoked | Difference::Blocking(_)) => continue,
         };
         if remaining.is_empty() {
             changed.untried.clear();
@@ -204,6 +205,10 @@ fn summary(
 ) -> String {
     let waiting = patched.iter().filter(|(_, changed)| has_unapplied_edit(changed.resource));
     let waiting = Vec::from_iter(waiting.map(|(member, _)| member.to_string()));
+    let with_secrets =
+        patched.iter().filter(|(_, changed)| changed.resource.status[APPLIED_SECRETS].is_object());
+    let with_secrets = with_secrets.filter(|(_, changed)| changed.kind.content_routes().is_some());
+    let with_secrets = Vec::from_iter(with_secrets.map(|(member, _)| member.to_string()));
     let of_resources = drift.unread.iter().map(|(member, why)| format!("{member}: {why}"));
     let of_kinds = snapshot.unread.values().map(ToString::to_string);
     let unread = Vec::from_iter(of_resources.chain(drift.unread_routes.iter().cloned()).chain(of_kinds));
@@ -219,6 +224,10 @@ fn summary(
     };
     for (heading, lines) in [
         ("These manifests have a change that still waits, which their patches may undo:", waiting.as_slice()),
+        (
+            "If you have changed a secret of these in Cloudflare, update its Secret, or the next upload reverts it:",
+            &with_secrets,
+        ),
         ("No patch can keep these edits:", lacking),
         ("Not compared:", &unread),
     ] {

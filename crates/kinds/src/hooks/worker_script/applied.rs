@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::bindings::is_secret;
 use crate::json::{items, text, without};
+pub(super) use crate::upload::APPLIED_SECRETS;
 use crate::upload::Existing;
 
 /// Every upload records this field. A status without it comes from a version that recorded none.
@@ -104,6 +105,3 @@ impl<'a> Applied<'a> {
 
 /// The status field that describes the uploaded code.
 pub(super) const APPLIED_CODE: &str = "appliedCode";
-
-/// The status field with the uploaded secret bindings.
-pub(super) const APPLIED_SECRETS: &str = "appliedSecrets";

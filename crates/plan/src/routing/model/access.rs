@@ -209,9 +209,7 @@ pub(crate) fn warning(scope: Scope, text: String) -> Notice {
 
 /// Like [`warning`], for a requirement that is not met. If it names an application, that may be about to be applied.
 pub(crate) fn unmet_warning(requirement: &Requirement, scope: Scope, text: String) -> Notice {
-    let awaits_reference = matches!(requirement, Ok(Required::Named(_)));
-    let finding = Finding { awaits_reference, ..Finding::new(Reason::AccessNotReady, scope) };
-    Notice::OfSource(Severity::Blocking, Reason::AccessNotReady, text, Box::new(finding))
+    warning(scope, text).awaiting(matches!(requirement, Ok(Required::Named(_))))
 }
 
 /// Returns the Warning for requests that reach their backend without their login.

@@ -106,6 +106,14 @@ impl Notice {
         }
     }
 
+    /// Says whether the route only waits for an object that it refers to.
+    pub(crate) fn awaiting(mut self, awaits_reference: bool) -> Self {
+        if let Self::OfSource(.., finding) = &mut self {
+            finding.awaits_reference = awaits_reference;
+        }
+        self
+    }
+
     /// Returns its Event. Only a Warning and the state of a standby have a finding.
     #[must_use]
     pub fn event(&self) -> Event {

@@ -200,12 +200,21 @@ pub(super) fn create_until(
     Ok(Step::call(context, Write::Create(shown), call, differences, Proof::NotNeeded))
 }
 
+/// The state of a replaced token that no longer works, or whose Secret is lost.
+const LOST: &str = "former";
+
+/// Whether a create with these differences renews or rotates a token.
+#[must_use]
+pub fn replaces_working_token(differences: &[FieldDiff]) -> bool {
+    differences.iter().any(|difference| difference.field == REPLACED && difference.from != LOST)
+}
+
 /// Says in plans, logs and Events what happens to the replaced token.
 fn describe(member: &Member, replacement: Replacement, now: Timestamp) -> FieldDiff {
     let state = match replacement {
         Replacement::Requested => "current",
         Replacement::Expiring => "expiring",
-        Replacement::Lost => "former",
+        Replacement::Lost => LOST,
         Replacement::Restricted => "restricted",
     };
     let has_overlap = duration(overlap(member)).is_some_and(|overlap| !overlap.is_zero());

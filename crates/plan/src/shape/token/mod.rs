@@ -27,6 +27,8 @@ mod revoke;
 mod rights;
 mod secret;
 
+pub use self::apply::replaces_working_token;
+
 pub(super) use self::secret::has_unrecorded_token;
 use super::driver::Driver;
 use super::object;

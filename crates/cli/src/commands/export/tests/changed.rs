@@ -244,6 +244,57 @@ fn an_incident_is_seen_frozen_and_kept() {
     });
 }
 
+const EMERGENCIES: &str = r#"
+{apiVersion: kflare.dev/v1alpha1, kind: Tunnel, metadata: {name: own}, spec: {accountRef: {name: main}, name: own}}
+---
+{apiVersion: kflare.dev/v1alpha1, kind: DNSRecord, metadata: {name: app}, spec: {zoneRef: {name: example-com}, name: app, type: CNAME, proxied: true, tunnelRef: {name: own}}}
+---
+{apiVersion: kflare.dev/v1alpha1, kind: ConfigurationRule, metadata: {name: docs}, spec: {zoneRef: {name: example-com}, expression: ssl, bic: true}}
+---
+"#;
+
+#[test]
+fn keeping_edits_loses_no_rotation_hides_no_revocation_and_owns_no_attack_mode() {
+    with_options("", "apply ../load_balancer/zone.yaml", async |runner| {
+        let token = include_str!("../../../../../../deploy/samples/api_token.yaml");
+        let token = token.replace("cloudflare-token", harness::world::SECRET_NAME);
+        apply(&runner.world, &format!("{MANIFESTS}---{EMERGENCIES}{token}"));
+        let edits = r#"advance 2m
+            annotate cloudflareaccount/main kflare.dev/management-policy=observe
+            settle
+            cf set record app.example.com CNAME content=maintenance.example.net
+            cf set rule configurationrule/docs {"action_parameters": {"bic": null, "security_level": "under_attack"}}
+            cf set api-token "kflare default/cert-manager" status=disabled
+            cf set worker api {"content": "export default { fetch() { return hotfix(); } }"}"#;
+        perform(runner, edits).await;
+        let output = changed(&runner.world).await;
+        let shown = format!("{}{}", output.manifests, output.summary);
+        assert!(!shown.contains("under_attack"), "{shown}");
+        for part in [
+            "content: maintenance.example.net",
+            "tunnelRef: null",
+            "APIToken default/cert-manager no longer has a working token",
+        ] {
+            assert!(shown.contains(part), "{part}: {shown}");
+        }
+        keep(&runner.world, &output);
+        let resume = r#"patch secret/proof {"stringData": {"value": "rotated"}}
+            annotate cloudflareaccount/main kflare.dev/management-policy-
+            advance 2m"#;
+        perform(runner, resume).await;
+        let worker = runner
+            .world
+            .cloudflare
+            .objects()
+            .into_iter()
+            .find(|object| object.product == "worker")
+            .unwrap()
+            .json
+            .to_string();
+        assert!(worker.contains("rotated") && worker.contains("hotfix"), "{worker}");
+    });
+}
+
 #[test]
 fn an_export_leaves_out_the_default_tunnel_and_links_to_a_token() {
     in_world(Options { ingress: Some(String::new()), ..Options::default() }, async |world| {

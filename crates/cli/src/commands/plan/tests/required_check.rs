@@ -117,7 +117,7 @@ fn a_host_vanishes_only_if_the_list_names_it() {
     installed(&(route.clone() + &mail), async |world| {
         let dropped = gate(world, &["--delete", "--allow-public", HOST], &route).await;
         dropped.fails(&["--fail-on withdrawn: shop.example.com would no longer be served"]);
-        gate(world, &["--delete", "--allow-withdrawn", "a.example.com\nshop.example.com\n"], &route)
+        gate(world, &["--delete", "--allow-withdrawn", "- a.example.com\n- shop.example.com\n"], &route)
             .await
             .passes(&[]);
         gate(world, &["--delete"], &mail).await.passes(&["2 to delete"]);

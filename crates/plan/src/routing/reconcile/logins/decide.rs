@@ -8,7 +8,7 @@ use kinds::names::{ACCESS, LOGIN, LOGIN_ROUTES, PUBLIC};
 use serde_json::{Value, json};
 
 use super::new::{NewLogins, Obstacle};
-use super::{ApplicationWrite, Logins, spec};
+use super::{ApplicationWrite, Logins, advice, closed, spec};
 use crate::RouteKey;
 use crate::limits::LOGIN_WRITE_SHOWS_WITHIN;
 use crate::model::Verb;
@@ -128,7 +128,12 @@ impl<'a, 'c> Planner<'a, 'c> {
         }
         let spec = spec::of(request, self.account_of(routed), self.cx);
         if !spec.mistakes.is_empty() {
-            return spec.mistakes.iter().for_each(|mistake| self.close_all(agreement, mistake));
+            for (route, mistake) in
+                routes.iter().flat_map(|route| spec.mistakes.iter().map(move |mistake| (route, mistake)))
+            {
+                self.logins.warn(route, closed(&key.name, mistake).awaiting(spec.awaits_policies));
+            }
+            return;
         }
         match self.new.manifest(request, routed, spec.fields) {
             Ok(_) if self.awaits_watch(key) => {}
@@ -188,10 +193,10 @@ impl<'a, 'c> Planner<'a, 'c> {
             routes.asking.iter().filter(|(request, _)| agreement.routes.contains(&request.route.key))
         {
             for mistake in request.mistakes.iter().chain(of_policies) {
-                self.logins.advise(
+                let notice = advice(host, format!("{mistake}; until then, {effect} at {host:?}"));
+                self.logins.warn(
                     &request.route.key,
-                    host,
-                    format!("{mistake}; until then, {effect} at {host:?}"),
+                    notice.awaiting(spec.awaits_policies && request.mistakes.is_empty()),
                 );
             }
         }

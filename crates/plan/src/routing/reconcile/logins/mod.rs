@@ -72,16 +72,21 @@ impl Logins {
     }
 
     fn close(&mut self, route: &RouteKey, host: &str, why: &str) {
-        self.warn(route, warning(Scope::host(host), format!("host {host:?} returns 503, because {why}")));
+        self.warn(route, closed(host, why));
     }
 
     /// Warns of something that does not keep a login from working.
     fn advise(&mut self, route: &RouteKey, host: &str, text: String) {
-        self.warn(
-            route,
-            Notice::of_source(Severity::Advisory, Reason::AnnotationNotEnforced, Scope::host(host), text),
-        );
+        self.warn(route, advice(host, text));
     }
+}
+
+fn closed(host: &str, why: &str) -> Notice {
+    warning(Scope::host(host), format!("host {host:?} returns 503, because {why}"))
+}
+
+fn advice(host: &str, text: String) -> Notice {
+    Notice::of_source(Severity::Advisory, Reason::AnnotationNotEnforced, Scope::host(host), text)
 }
 
 impl Unit for Logins {

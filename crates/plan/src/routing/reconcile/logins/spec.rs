@@ -17,6 +17,8 @@ pub(super) struct Spec {
     pub(super) fields: Value,
     /// What is wrong with the annotation, including the policies that cannot be used.
     pub(super) mistakes: Vec<String>,
+    /// Whether all of those are policies that do not exist, and so may be about to be applied.
+    pub(super) awaits_policies: bool,
 }
 
 /// The policies that an application refers to.
@@ -37,7 +39,7 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
         cx.resources.get(APPLICATION_KIND, application)
     };
     let current = Vec::from_iter(existing.found().into_iter().flat_map(references));
-    let (mut denying, mut admitting) = (Vec::new(), Vec::new());
+    let (mut denying, mut admitting, mut missing_count) = (Vec::new(), Vec::new(), 0);
     for key in &admitted.policies {
         let policy = cx.resources.get(POLICY_KIND, key);
         let denies = policy.found().is_some_and(|policy| policy.spec["decision"] == "deny");
@@ -49,7 +51,11 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
             }
             // The plan was not given the cluster, which may have it.
             None if cx.index.settings.is_partial => Ok(()),
-            _ => Err(missing(key)),
+            _ => {
+                // A name with a dot is more likely a mail domain.
+                missing_count += usize::from(!key.name.contains('.'));
+                Err(missing(key))
+            }
         };
         // A reference without an ID would hold up every other edit, such as the removal of a person.
         let failed = policy.found().filter(|policy| {
@@ -100,7 +106,8 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
     // The first policy that matches decides.
     let policies: Value =
         denying.into_iter().map(refer).chain(own).chain(admitting.into_iter().map(refer)).collect();
-    Spec { fields: json!({ "domain": application.name, "policies": policies }), mistakes }
+    let awaits_policies = missing_count == mistakes.len();
+    Spec { fields: json!({ "domain": application.name, "policies": policies }), mistakes, awaits_policies }
 }
 
 /// Returns the policy that still has the object of a renamed one.
