@@ -99,6 +99,22 @@ dashboard_change_is_undone() {
     holds "a record that was deleted in the dashboard is restored on request"
 }
 
+dashboard_change_is_kept() {
+    local record
+    record=zones/example.com/dns_records/$(id_of record "A legacy.example.com")
+    follow docs/incident.md '^## Freeze the account' '^## '
+    control PATCH "$record" --data '{"content": "192.0.2.99"}' >/dev/null
+    quietly annotate dnsrecord/legacy kflare.dev/reconcile-at=incident
+    eventually "the revert waits" reason_is Paused dnsrecord/legacy
+    follow docs/incident.md '^## Keep the edits' '^For each resource'
+    grep -qF 192.0.2.99 "$scratch/steps.log" || fail "the edit has no patch"
+    quietly patch dnsrecord/legacy --type merge --patch '{"spec": {"content": "192.0.2.99"}}'
+    follow docs/incident.md '^## Resume' '^## '
+    eventually "the record is in sync" reason_is Synced dnsrecord/legacy
+    cloudflare_has 192.0.2.99 || fail "the edit was reverted"
+    holds "an edit in the dashboard is frozen, kept and resumed"
+}
+
 operators_token_is_rotated() {
     local old=$TOKEN
     TOKEN=token-that-replaces-the-first-one-00000000
@@ -255,6 +271,7 @@ later_guides_work_in_order() {
     publisher_follows_a_service
     products_get_their_secrets
     dashboard_change_is_undone
+    dashboard_change_is_kept
     operators_token_is_rotated
     pull_request_job_has_enough_rights
     terraform_objects_are_taken_over
