@@ -1,3 +1,3 @@
 module kflare.dev/testing/clients/stage
 
-go 1.24
+go 1.27.0

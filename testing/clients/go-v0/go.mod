@@ -1,6 +1,6 @@
 module kflare.dev/testing/clients/go-v0
 
-go 1.24
+go 1.27.0
 
 require github.com/cloudflare/cloudflare-go v0.117.0
 
