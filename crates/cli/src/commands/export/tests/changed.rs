@@ -107,8 +107,8 @@ async fn edit_in_cloudflare(world: &mut World, round: usize) -> usize {
         if let Some(spec) = difference(&after["spec"], &before["spec"]) {
             world.kubernetes.patch(kind.name, Some("default"), name, json!({"spec": spec})).unwrap();
         }
-        if let Some(status) =
-            difference(&after["status"], &before["status"]).filter(|_| kind.content_routes().is_some())
+        if kind.content_routes().is_some()
+            && let Some(status) = difference(&after["status"], &before["status"])
         {
             world
                 .kubernetes
