@@ -25,6 +25,9 @@ pub(crate) struct Options {
     /// Record counts to measure; defaults to 10,100,1000,10000 on the sandbox and 10,100,1000 on a real server
     #[arg(long, value_name = "NUMBERS")]
     sizes: Option<String>,
+    /// Size that the `growth` benchmarks compare with ten times as many; each has its own by default
+    #[arg(long, value_name = "NUMBER")]
+    growth_size: Option<String>,
     /// Output format: text, json or yaml
     #[arg(long, short, value_name = "FORMAT")]
     output: Option<String>,
@@ -93,7 +96,8 @@ impl Options {
         let mut words = self.rows.clone();
         words.extend(self.shared_machine.then(|| "--shared-machine".to_owned()));
         let sizes = self.sizes.as_deref().or(sizes);
-        for (flag, value) in [("--sizes", sizes), ("--output", self.output.as_deref())] {
+        let (growth_size, output) = (self.growth_size.as_deref(), self.output.as_deref());
+        for (flag, value) in [("--sizes", sizes), ("--growth-size", growth_size), ("--output", output)] {
             words.extend(value.into_iter().flat_map(|value| [flag.to_owned(), value.to_owned()]));
         }
         words

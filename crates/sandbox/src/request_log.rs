@@ -73,6 +73,8 @@ struct Inner {
     lines: VecDeque<Line>,
     counts: BTreeMap<(String, String), u64>,
     empty_values: BTreeSet<String>,
+    /// What the path of a request contains that is only counted, and that count.
+    apart: Option<(String, u64)>,
 }
 
 /// Adds the JSON pointer of each null and each empty string, list and object. A `*` stands for every index of a list.
@@ -102,6 +104,12 @@ impl RequestLog {
             line.path.truncate(end);
         }
         let mut inner = self.lock();
+        if let Some((fragment, count)) = &mut inner.apart
+            && line.path.contains(fragment.as_str())
+        {
+            *count += 1;
+            return;
+        }
         let mut counted = (line.method.clone(), line.route.clone());
         if inner.counts.len() >= ROUTES_MAX && !inner.counts.contains_key(&counted) {
             counted = (OTHER.to_owned(), OTHERS.to_owned());
@@ -152,9 +160,21 @@ impl RequestLog {
         self.lock().counts.values().sum()
     }
 
+    /// From now on, leaves out the requests whose path contains this text, and counts them in [`RequestLog::apart`].
+    pub fn set_apart(&self, fragment: &str) {
+        self.lock().apart = Some((fragment.to_owned(), 0));
+    }
+
+    /// The requests that were left out. A reset keeps this count.
+    #[must_use]
+    pub fn apart(&self) -> u64 {
+        self.lock().apart.as_ref().map_or(0, |(_, count)| *count)
+    }
+
     /// Forgets lines and counts.
     pub fn reset(&self) {
-        *self.lock() = Inner::default();
+        let mut inner = self.lock();
+        *inner = Inner { apart: inner.apart.take(), ..Inner::default() };
     }
 
     fn lock(&self) -> std::sync::MutexGuard<'_, Inner> {

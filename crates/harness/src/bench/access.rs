@@ -4,6 +4,7 @@
 use kinds::names::ingress::COMMENT_TEMPLATE;
 use serde_json::{Value, json};
 
+use super::defaults;
 use super::objects::{create_and_check, resource};
 use super::routes::effects;
 use super::table::Row;
@@ -51,7 +52,8 @@ pub(super) async fn measure() -> Result<[Row; 2], BenchError> {
 }
 
 async fn one_more_host() -> Result<Row, BenchError> {
-    let mut world = World::new(Options { ingress: Some(COMMENT_TEMPLATE.to_owned()), ..Options::default() })?;
+    let mut world =
+        defaults::world(Options { ingress: Some(COMMENT_TEMPLATE.to_owned()), ..Options::default() })?;
     ingresses::add_zones(&world.cloudflare);
     for object in ingresses::objects(1).chain([policy(0)]) {
         world.kubernetes.apply(object)?;

@@ -8,6 +8,7 @@ use std::{fs, io};
 use kinds::names::API_VERSION;
 use serde_json::{Value, json};
 
+use super::defaults::REGISTRY_ZONE;
 use super::environment::{Environment, Scratch, Server};
 use super::process::{Done, Running};
 use super::rows::seconds;
@@ -15,6 +16,7 @@ use super::table::Row;
 use super::{BenchError, ingresses, margin};
 use crate::usage;
 use crate::world::SECRET_NAMESPACE;
+use crate::world::values::OWNER_ID;
 
 /// The name that selects these rows.
 pub(super) const NAME: &str = "commands";
@@ -61,7 +63,7 @@ async fn cpu_times((count, runs): (usize, u32)) -> Result<Vec<Duration>, BenchEr
     running.rest(&place, running.since, Done::Ingresses(count)).await?;
     let scratch = Scratch::new().map_err(BenchError::Scratch)?;
     for (name, path) in [("same.yaml", "/"), ("edited.yaml", "/edited")] {
-        let documents = Vec::from_iter(objects(count, path).iter().map(Value::to_string));
+        let documents = Vec::from_iter(objects(count, path).iter().skip(1).map(Value::to_string));
         fs::write(scratch.0.join(name), documents.join("\n---\n")).map_err(BenchError::Scratch)?;
     }
     let mut times = Vec::new();
@@ -76,7 +78,7 @@ async fn cpu_times((count, runs): (usize, u32)) -> Result<Vec<Duration>, BenchEr
     Ok(times)
 }
 
-/// The class names a Tunnel, because the commands would need the operator's Deployment to know of a default tunnel.
+/// The class names a Tunnel, because the [`deployment`] has no default tunnel.
 pub(super) fn objects(count: usize, path: &str) -> Vec<Value> {
     let tunnel = json!({
         "apiVersion": API_VERSION, "kind": "Tunnel", "metadata": { "name": "public", "namespace": "default" },
@@ -94,7 +96,22 @@ pub(super) fn objects(count: usize, path: &str) -> Vec<Value> {
             json!(format!("s{number}"));
         [ingress, service]
     };
-    [tunnel, class].into_iter().chain((0..count).flat_map(with_service)).collect()
+    [deployment(), tunnel, class].into_iter().chain((0..count).flat_map(with_service)).collect()
+}
+
+/// The Deployment from which the commands learn the operator's settings. Waiting for the rate limit would only take time.
+pub(super) fn deployment() -> Value {
+    let labels =
+        json!({ "app.kubernetes.io/part-of": "kflare", "app.kubernetes.io/component": "controller" });
+    let variables =
+        [("OWNER_ID", OWNER_ID), ("REGISTRY_ZONE", REGISTRY_ZONE), ("CLOUDFLARE_RATE_LIMIT", "0")];
+    let env = variables.map(|(name, value)| json!({ "name": name, "value": value }));
+    let pod = json!({ "containers": [{ "name": "kflare", "image": "kflare", "env": env }] });
+    json!({
+        "apiVersion": "apps/v1", "kind": "Deployment",
+        "metadata": { "name": "kflare", "namespace": SECRET_NAMESPACE, "labels": labels },
+        "spec": { "selector": { "matchLabels": labels }, "template": { "metadata": { "labels": labels }, "spec": pod } },
+    })
 }
 
 /// Runs one command. The runtime's other threads serve it meanwhile.

@@ -13,6 +13,8 @@ pub(super) struct Counts {
     pub(super) pages: u64,
     /// Writes to Cloudflare.
     pub(super) writes: u64,
+    /// Calls for the ownership registry, which the other counts leave out.
+    pub(super) registry: u64,
     /// Reads from Kubernetes.
     pub(super) kubernetes_reads: u64,
     /// Of them Secrets.
@@ -121,6 +123,7 @@ impl Sub for Counts {
             reads: self.reads - before.reads,
             pages: self.pages - before.pages,
             writes: self.writes - before.writes,
+            registry: self.registry - before.registry,
             kubernetes_reads: self.kubernetes_reads - before.kubernetes_reads,
             secrets: self.secrets - before.secrets,
             lists: self.lists - before.lists,

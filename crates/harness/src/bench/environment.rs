@@ -8,14 +8,15 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use futures::{StreamExt, TryStreamExt, stream};
+use kinds::json::text;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::{Cloudflare, Switches};
 use sandbox::kubernetes::ApiServer;
 use sandbox::serve::{self, Served};
 use serde_json::{Value, json};
 
-use super::BenchError;
 use super::counts::Counts;
+use super::{BenchError, defaults};
 use crate::e2e::{ACCOUNT, Audit, Cluster};
 use crate::scenario::ObjectName;
 use crate::world::{ACCOUNT_ID, Flags, Options, ResourceType, World, fixture, wiring};
@@ -87,10 +88,11 @@ impl Environment {
                 (Kubernetes::Real { cluster: Box::new(cluster), audit }, cloudflare)
             }
         };
+        defaults::add_registry_zone(&cloudflare);
         let served = serve::on_loopback(0, cloudflare.service()).await?;
         let cloudflare_at = served.address;
         all.push(served);
-        Ok(Self { kubernetes, cloudflare, flags: Flags::default(), cloudflare_at, _served: all, scratch })
+        Ok(Self { kubernetes, cloudflare, flags: defaults::flags(), cloudflare_at, _served: all, scratch })
     }
 
     /// New zones are Enterprise zones, which hold any number of records.
@@ -124,7 +126,8 @@ impl Environment {
 
     /// What the operator asked for so far.
     pub(super) fn counts(&self) -> Result<Counts, BenchError> {
-        let counts = Counts::cloudflare(&self.cloudflare.log().counts());
+        let log = self.cloudflare.log();
+        let counts = Counts { registry: log.apart(), ..Counts::cloudflare(&log.counts()) };
         match &self.kubernetes {
             Kubernetes::Sandbox { server, .. } => Ok(counts.and_sandbox(&server.log().counts())),
             Kubernetes::Real { audit, .. } => {
@@ -174,19 +177,24 @@ impl Environment {
         }
     }
 
-    /// Asks for the deletion of records.
-    pub(super) async fn delete_records(&self, names: Vec<String>) -> Result<(), BenchError> {
+    /// Asks for the deletion of objects.
+    pub(super) async fn delete(&self, objects: &[Value]) -> Result<(), BenchError> {
         match &self.kubernetes {
             Kubernetes::Sandbox { server, .. } => {
-                for name in names {
-                    server.delete("DNSRecord", None, &name)?;
+                for object in objects {
+                    let metadata = &object["metadata"];
+                    server.delete(
+                        text(object, "kind"),
+                        metadata["namespace"].as_str(),
+                        text(metadata, "name"),
+                    )?;
                 }
                 Ok(())
             }
             Kubernetes::Real { cluster, .. } => {
-                let deleted = stream::iter(names).map(async |name| {
-                    let object = object_name("DNSRecord", name).ok_or("no kind DNSRecord")?;
-                    cluster.delete(&object).await
+                let deleted = stream::iter(objects).map(async |object| {
+                    let name = text(&object["metadata"], "name").to_owned();
+                    cluster.delete(&object_name(text(object, "kind"), name).ok_or("no such kind")?).await
                 });
                 deleted.buffer_unordered(AT_A_TIME).try_collect().await.map_err(BenchError::Refused)
             }

@@ -5,8 +5,10 @@ use std::process::Command;
 use sandbox::cloudflare::Plan;
 
 use super::environment::{Environment, Server};
+use super::rows::seconds;
 use super::table::Row;
 use super::{BenchError, margin};
+use crate::usage;
 use crate::world::{ACCOUNT_ID, TOKEN};
 
 /// One read per list, phase and setting. Above 114, fewer than ten zones would fit in one window of the rate limit.
@@ -14,6 +16,7 @@ const ZONE_CALLS_MAX: u64 = margin::calls(91);
 
 pub(super) async fn measure() -> Result<Row, BenchError> {
     let place = Environment::new(Server::Sandbox).await?;
+    let cpu = usage::children_cpu();
     let first = calls(&place, "example.com")?;
     let zone = calls(&place, "example.org")?.saturating_sub(first);
     let (account, writes) = (first.saturating_sub(zone), place.counts()?.writes);
@@ -21,7 +24,7 @@ pub(super) async fn measure() -> Result<Row, BenchError> {
         name: "export",
         what: "kflare export of an account with one new zone".to_owned(),
         counts: format!("{account} calls for the account, {zone} for the zone, {writes} writes"),
-        cost: String::new(),
+        cost: format!("{} of CPU time for two exports", seconds(usage::children_cpu().saturating_sub(cpu))),
         target: format!("<= {ZONE_CALLS_MAX} calls for the zone, 0 writes"),
         before: "",
         met: (1..=ZONE_CALLS_MAX).contains(&zone) && writes == 0,

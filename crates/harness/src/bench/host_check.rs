@@ -8,6 +8,7 @@ use kinds::names::ingress::COMMENT_TEMPLATE;
 use sandbox::cloudflare::{Cloudflare, Plan};
 use serde_json::{Value, json};
 
+use super::defaults;
 use super::environment::{Environment, Server};
 use super::objects::resource;
 use super::process::{Done, Running};
@@ -69,7 +70,8 @@ fn connect(cloudflare: &Cloudflare) {
 }
 
 async fn checking(hosts: usize, zones: usize) -> Result<World, BenchError> {
-    let mut world = World::new(Options { ingress: Some(COMMENT_TEMPLATE.to_owned()), ..Options::default() })?;
+    let mut world =
+        defaults::world(Options { ingress: Some(COMMENT_TEMPLATE.to_owned()), ..Options::default() })?;
     for object in objects(&world.cloudflare, hosts, zones) {
         world.kubernetes.apply(object)?;
     }
@@ -95,9 +97,10 @@ async fn calls(name: &'static str, hosts: usize, calls_max: u64) -> Result<Row, 
         world.advance(LOOK).await;
     }
     let records = world.cloudflare.records_anywhere();
-    let (_, record) =
+    let (domain, record) =
         records.iter().find(|(_, record)| record["type"] == "CNAME").cloned().unwrap_or_default();
-    world.cloudflare.remove_record(text(&world.cloudflare.zones()[0], "id"), text(&record, "id"));
+    let zone = world.cloudflare.zones().into_iter().find(|zone| zone["name"] == domain).unwrap_or_default();
+    world.cloudflare.remove_record(text(&zone, "id"), text(&record, "id"));
     let mut delay = Duration::ZERO;
     let is_down = |world: &World| {
         world.operator().is_some_and(|one| one.shared().measured().contains("\nkflare_hosts_down 1\n"))

@@ -10,14 +10,15 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::counts::Counts;
+use super::defaults;
 use super::environment::Environment;
 use super::process::{Done, Running};
-use super::rows::{BETWEEN_EDITS, memory, seconds, share};
+use super::rows::{BETWEEN_EDITS, memory, seconds, share, times};
 use super::table::Row;
 use super::workload::{self, Sample};
 use super::{BenchError, margin};
-use crate::scenario::simulate;
-use crate::world::{ACCOUNT_ID, Options, World};
+use crate::world::{ACCOUNT_ID, Options};
+use futures::TryFutureExt;
 
 /// The rows.
 pub(super) const ROWS: [&str; 5] =
@@ -102,16 +103,16 @@ pub(super) async fn measure(place: &Environment, restarted: &Sample) -> Result<V
     let (before, puts) = (place.counts()?, asked(place, "PUT", RULES));
     let mut running = Running::serving(place, None).await?;
     let took = running.rest(place, running.since, Done::Ingresses(INGRESSES)).await?;
-    let create = create(place.counts()? - before, asked(place, "PUT", RULES) - puts, took);
+    let create = create(place.counts()? - before, asked(place, "PUT", RULES) - puts, took, running.cpu()?);
     tokio::time::sleep(BETWEEN_EDITS).await;
     let edit = edit(place, &mut running).await?;
     running.stop().await?;
     let (restart, memory) = again(place, restarted).await?;
     // A runtime of virtual time needs a thread that has no other.
-    let idle = std::thread::scope(|scope| scope.spawn(|| simulate(idle())).join());
     let idle =
-        idle.unwrap_or_else(|panic| std::panic::resume_unwind(panic)).map_err(BenchError::Runtime)??;
-    Ok(vec![create, idle, restart, edit, memory])
+        std::thread::scope(|scope| scope.spawn(|| super::simulated(idle().map_ok(|row| [row]))).join());
+    let idle = idle.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?;
+    Ok([vec![create, restart, edit, memory], idle].concat())
 }
 
 /// Drift checks while nothing changes. Each place has its own, a little early or late, so that one round cannot be told from
@@ -119,12 +120,13 @@ pub(super) async fn measure(place: &Environment, restarted: &Sample) -> Result<V
 async fn idle() -> Result<Row, BenchError> {
     let ingress = Some(names::COMMENT_TEMPLATE.to_owned());
     let options = Options { empty: true, ingress, drift_interval: Some(IDLE_INTERVAL), ..Options::default() };
-    let mut world = World::new(options)?;
+    let mut world = defaults::world(options)?;
     add_zones(&world.cloudflare);
     objects(INGRESSES).try_for_each(|object| world.kubernetes.apply(object).map(drop))?;
     world.start();
     // The first checks still look for the tunnel.
     world.advance(3 * IDLE_INTERVAL).await;
+    defaults::stop_host_check(&world);
     world.cloudflare.log().reset();
     let before = world.writes().total();
     world.advance(IDLE_ROUNDS * IDLE_INTERVAL).await;
@@ -149,7 +151,7 @@ fn asked(place: &Environment, method: &str, route: &str) -> u64 {
 }
 
 /// All of them, standing before the operator starts.
-fn create(counts: Counts, puts: u64, took: Duration) -> Row {
+fn create(counts: Counts, puts: u64, took: Duration, cpu: Duration) -> Row {
     // One makes the tunnel.
     let batches = counts.writes.saturating_sub(puts + 1);
     let (writes, events) = (share(counts.kubernetes_writes, INGRESSES), share(counts.events, INGRESSES));
@@ -160,7 +162,7 @@ fn create(counts: Counts, puts: u64, took: Duration) -> Row {
         counts: format!(
             "{puts} rule writes, {batches} record writes; per Ingress: {writes:.2} Kubernetes writes, {events:.2} Events"
         ),
-        cost: seconds(took),
+        cost: times(took, cpu),
         target: format!(
             "<= {PUTS_MAX} rule writes, <= {batches_max} record writes; per Ingress: <= 3 Kubernetes writes, <= 1 Event; <= {}",
             seconds(CREATE_MAX)
@@ -173,7 +175,7 @@ fn create(counts: Counts, puts: u64, took: Duration) -> Row {
 
 /// One path among them.
 async fn edit(place: &Environment, running: &mut Running) -> Result<Row, BenchError> {
-    let before = place.counts()?;
+    let (before, cpu) = (place.counts()?, running.cpu()?);
     let since = Instant::now();
     place.apply(vec![ingress(INGRESSES / 2, "/changed")]).await?;
     running.until(place, LOOK, |counts| counts.writes > before.writes).await?;
@@ -186,7 +188,7 @@ async fn edit(place: &Environment, running: &mut Running) -> Result<Row, BenchEr
             "{} read, {} write, {} of them for DNS records; {} Kubernetes writes, {} Events",
             counts.reads, counts.writes, counts.pages, counts.kubernetes_writes, counts.events
         ),
-        cost: seconds(took),
+        cost: times(took, running.cpu()?.saturating_sub(cpu)),
         target: "1 read, 1 write, none for DNS records; 0 Kubernetes writes".to_owned(),
         before: OLD_EDIT,
         met: (counts.reads, counts.writes, counts.pages, counts.kubernetes_writes) == (1, 1, 0, 0),
@@ -209,7 +211,7 @@ async fn again(place: &Environment, restarted: &Sample) -> Result<(Row, Row), Be
         name: "ingress-restart",
         what: format!("restart with {INGRESSES} unchanged Ingresses"),
         counts: format!("{reads} reads ({lists} pages of records in all), {} writes", counts.all_writes()),
-        cost: seconds(took),
+        cost: times(took, running.cpu()?),
         target: format!("<= {reads_max} reads: tunnel, rules, zones, each zone; 0 writes"),
         before: OLD_RESTART,
         met: reads <= reads_max && counts.all_writes() == 0,

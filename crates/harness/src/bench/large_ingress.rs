@@ -6,12 +6,13 @@ use kinds::names::ingress::COMMENT_TEMPLATE;
 use sandbox::cloudflare::{Cloudflare, Plan};
 use serde_json::{Value, json};
 
+use super::defaults;
 use super::environment::{Environment, Server};
 use super::process::{Done, Running};
 use super::rows::seconds;
 use super::table::Row;
 use super::{BenchError, ingresses, margin};
-use crate::world::{ACCOUNT_ID, Options, World};
+use crate::world::{ACCOUNT_ID, Options};
 
 /// The names that select the rows.
 pub(super) const ONE_INGRESS: &str = "large-ingress";
@@ -76,7 +77,7 @@ pub(super) async fn one_ingress(plan: Plan, zone: &str) -> Result<Row, BenchErro
 
 /// Counts the batches that a full zone refuses, in virtual time.
 pub(super) async fn full_zone() -> Result<Row, BenchError> {
-    let mut world = World::new(Options {
+    let mut world = defaults::world(Options {
         empty: true,
         ingress: Some(COMMENT_TEMPLATE.to_owned()),
         ..Options::default()

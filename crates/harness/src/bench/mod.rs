@@ -7,9 +7,11 @@ mod access;
 mod commands;
 mod config_maps;
 mod counts;
+mod defaults;
 mod environment;
 mod export;
 mod failover;
+mod growth;
 mod host_check;
 mod ingresses;
 mod large_ingress;
@@ -31,6 +33,7 @@ mod table;
 mod workload;
 mod zone_file;
 
+use futures::TryFutureExt;
 use sandbox::cloudflare::Plan;
 use sandbox::kubernetes::Status;
 use sandbox::serve::ServeError;
@@ -39,6 +42,7 @@ use self::environment::Environment;
 pub use self::environment::Server;
 use self::process::{Done, Running};
 pub use self::rows::ROWS;
+use self::table::Row;
 pub use self::table::Table;
 use self::workload::Workload;
 
@@ -102,6 +106,8 @@ pub struct BenchOptions<'o> {
     pub rows: &'o [String],
     /// Numbers of records of the curve. The targets are measured with the largest.
     pub sizes: &'o [usize],
+    /// The smaller size of the growth workloads, in place of their own.
+    pub growth_size: Option<usize>,
 }
 
 /// Measures. Takes minutes, and tells what it is at.
@@ -120,40 +126,36 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     let is_sandbox = matches!(order.server, Server::Sandbox);
     for name in objects::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
         tell(format!("counting the calls of {name}"));
-        table.rows.push(objects::measure(name)?);
+        table.rows.extend(simulated(objects::measure(name).map_ok(|row| [row]))?);
     }
     if is_sandbox && order.wants(&rules::ROWS) {
         tell("counting the calls of the rules in one phase".to_owned());
-        table.rows.extend(rules::measure()?);
+        table.rows.extend(simulated(rules::measure())?);
     }
     if is_sandbox && order.wants(&["route-new", "route-status"]) {
         tell("counting the calls of single changes among HTTPRoutes".to_owned());
-        table.rows.extend(crate::scenario::simulate(routes::changes()).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(routes::changes())?);
     }
     if is_sandbox && order.wants(&access::ROWS) {
         tell("counting the calls of Access applications and policies".to_owned());
-        table.rows.extend(crate::scenario::simulate(access::measure()).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(access::measure())?);
     }
     for name in settings::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
         tell(format!("counting the calls of {name}"));
-        table.rows.push(crate::scenario::simulate(settings::measure(name)).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(settings::measure(name).map_ok(|row| [row]))?);
     }
     if is_sandbox && order.wants(&failover::ROWS) {
         tell("measuring failover".to_owned());
-        table
-            .rows
-            .extend(crate::scenario::simulate(failover::in_virtual_time()).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(failover::in_virtual_time())?);
     }
     if is_sandbox && order.wants(&registry::ROWS) {
         tell("measuring the ownership registry".to_owned());
-        table
-            .rows
-            .extend(crate::scenario::simulate(registry::in_virtual_time()).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(registry::in_virtual_time())?);
         table.rows.push(runtime.block_on(registry::create())?);
     }
     for name in host_check::COUNTED.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
         tell(format!("counting the calls of {name}"));
-        table.rows.push(crate::scenario::simulate(host_check::count(name)).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(host_check::count(name).map_ok(|row| [row]))?);
     }
     if is_sandbox && order.wants(&["export"]) {
         tell("counting the calls of an export".to_owned());
@@ -161,14 +163,30 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     }
     if is_sandbox && order.wants(&[large_ingress::FULL_ZONE]) {
         tell("adding hosts to a full zone".to_owned());
-        table.rows.push(crate::scenario::simulate(large_ingress::full_zone()).map_err(BenchError::Runtime)??);
+        table.rows.extend(simulated(large_ingress::full_zone().map_ok(|row| [row]))?);
     }
     runtime.block_on(measured(table, order, tell))
 }
 
+/// Measures rows in virtual time, and adds the CPU time of them all. The sandbox runs in the same process, so it is included.
+fn simulated(
+    measure: impl Future<Output = Result<impl IntoIterator<Item = Row>, BenchError>>,
+) -> Result<Vec<Row>, BenchError> {
+    let cpu = || crate::usage::of(std::process::id()).unwrap_or_default().cpu;
+    let before = cpu();
+    let rows = crate::scenario::simulate(measure).map_err(BenchError::Runtime)??;
+    let time = format!("{} of CPU time with the sandbox", rows::seconds(cpu().saturating_sub(before)));
+    let with_time = |row: Row| {
+        let cost = if row.cost.is_empty() { time.clone() } else { format!("{}; {time}", row.cost) };
+        Row { cost, ..row }
+    };
+    Ok(rows.into_iter().map(with_time).collect())
+}
+
 impl BenchOptions<'_> {
     fn wants(&self, names: &[&str]) -> bool {
-        self.rows.is_empty() || self.rows.iter().any(|row| names.contains(&row.as_str()))
+        let selects = |row: &String, name: &&str| row == name || row == growth::NAME && name.starts_with(row);
+        self.rows.is_empty() || self.rows.iter().any(|row| names.iter().any(|name| selects(row, name)))
     }
 
     /// The numbers of records that are worth while: without a curve, the largest alone.
@@ -216,6 +234,7 @@ async fn measured(
     }
     if is_sandbox {
         many_hosts(&mut table, order, tell).await?;
+        table.rows.extend(growth::measure(order, tell).await?);
     }
     if is_sandbox && order.wants(&["zone-file"]) {
         tell("converting a large zone file".to_owned());

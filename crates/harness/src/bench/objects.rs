@@ -1,7 +1,7 @@
 //! The benchmark targets for the API calls of Workers, storage and lists.
 //!
-//! These rows run the operator inside this process, in virtual time. They measure only calls, and the rate limit would
-//! stretch each of them to minutes of real time.
+//! These rows run the operator inside this process, in virtual time. The rate limit would stretch
+//! each of them to minutes of real time.
 
 use std::time::Duration;
 
@@ -10,10 +10,10 @@ use tokio::time::Instant;
 
 use super::BenchError;
 use super::counts::Counts;
+use super::defaults;
 use super::process::is_ready;
 use super::rows::ACCOUNT_READS;
 use super::table::Row;
-use crate::scenario::simulate;
 use crate::world::{Options, World};
 
 /// The names of these rows.
@@ -38,24 +38,19 @@ const INTERVAL: Duration = Duration::from_secs(3_600);
 /// The time for creating the objects. The rate limit allows 1,500 calls in half of it.
 const CREATE_TIME: Duration = Duration::from_secs(1_200);
 
-/// Measures one of [`ROWS`]. Must not be called on a runtime's thread.
-pub(super) fn measure(name: &'static str) -> Result<Row, BenchError> {
-    let row = async {
-        match name {
-            "drift-kv" => drift(name, "KVNamespace", 1, |name| json!({ "title": name })).await,
-            "drift-d1" => drift(name, "D1Database", 1, |name| json!({ "name": name })).await,
-            // One read for the bucket, and one for whether its r2.dev address is public.
-            "drift-r2" => drift(name, "R2Bucket", 2 * OBJECTS, |name| json!({ "name": name })).await,
-            "drift-workers" => {
-                drift(name, "WorkerScript", 1, |name| json!({ "name": name, "script": WORKER_CODE })).await
-            }
-            "ip-list" => {
-                list(name, "IPList", |n| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255) })).await
-            }
-            _ => list(name, "BulkRedirectList", redirect).await,
+/// Measures one of [`ROWS`].
+pub(super) async fn measure(name: &'static str) -> Result<Row, BenchError> {
+    match name {
+        "drift-kv" => drift(name, "KVNamespace", 1, |name| json!({ "title": name })).await,
+        "drift-d1" => drift(name, "D1Database", 1, |name| json!({ "name": name })).await,
+        // One read for the bucket, and one for whether its r2.dev address is public.
+        "drift-r2" => drift(name, "R2Bucket", 2 * OBJECTS, |name| json!({ "name": name })).await,
+        "drift-workers" => {
+            drift(name, "WorkerScript", 1, |name| json!({ "name": name, "script": WORKER_CODE })).await
         }
-    };
-    simulate(row).map_err(BenchError::Runtime)?
+        "ip-list" => list(name, "IPList", |n| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255) })).await,
+        _ => list(name, "BulkRedirectList", redirect).await,
+    }
 }
 
 /// The smallest useful Worker.
@@ -131,7 +126,7 @@ pub(super) async fn create_and_check(
     kind: &str,
     resources: impl Iterator<Item = Value>,
 ) -> Result<(Counts, Counts), BenchError> {
-    let mut world = World::new(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
+    let mut world = defaults::world(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
     super::ingresses::add_zones(&world.cloudflare);
     let counts = |world: &World| {
         Counts::cloudflare(&world.cloudflare.log().counts()).and_sandbox(&world.kubernetes.log().counts())
@@ -154,8 +149,13 @@ pub(super) async fn create_and_check(
         return Err(BenchError::Restless { seconds: CREATE_TIME.as_secs(), state });
     }
     let created = counts(&world);
+    defaults::stop_host_check(&world);
     // By then each object's first check is over, and no second one has begun.
     world.advance((INTERVAL * 3 / 2).saturating_sub(since.elapsed())).await;
-    let own = |counts: Counts| Counts { reads: counts.reads.saturating_sub(ACCOUNT_READS), ..counts };
-    Ok((own(created), own(counts(&world) - created)))
+    let own = |counts: Counts, checks: u64| Counts {
+        reads: counts.reads.saturating_sub(checks * ACCOUNT_READS),
+        ..counts
+    };
+    // In that time the account has a drift check and a token check.
+    Ok((own(created, 1), own(counts(&world) - created, 2)))
 }

@@ -1,8 +1,10 @@
 //! Runs `kflare run` as a child process for a benchmark: starts it, waits until it is idle, and reads its CPU and
 //! memory use.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
+use kinds::json::text;
 use serde_json::Value;
 use tokio::time::Instant;
 
@@ -12,6 +14,7 @@ use super::environment::Environment;
 use crate::e2e::{Process, ProcessOptions};
 use crate::usage::{self, Usage};
 use crate::world::DefaultTunnelFlags;
+use crate::world::values::DRIFT_CHECK_INTERVAL;
 
 /// Between two looks while a process is at work; short against every target.
 const LOOK: Duration = Duration::from_millis(5);
@@ -71,7 +74,7 @@ impl Running {
             kubeconfig: place.kubeconfig(),
             cloudflare: place.cloudflare_url(),
             factor: 1.0,
-            drift,
+            drift: drift.or(Some(DRIFT_CHECK_INTERVAL)),
             retain: false,
             ingress,
             connector: false,
@@ -154,6 +157,26 @@ impl Running {
                 return Err(restless(missing));
             }
         }
+    }
+
+    /// Waits until none of the objects exists. Unlike [`Self::rest`], it costs the operator nothing.
+    pub(super) async fn until_gone(
+        &mut self,
+        place: &Environment,
+        objects: &[Value],
+    ) -> Result<(), BenchError> {
+        let since = Instant::now();
+        for kind in BTreeSet::from_iter(objects.iter().map(|object| text(object, "kind"))) {
+            let is_deleted = |object: &Value| !object["metadata"]["deletionTimestamp"].is_null();
+            while let Some(left) = place.list(kind).await?.into_iter().find(is_deleted) {
+                self.is_alive()?;
+                if since.elapsed() > WAIT_MAX {
+                    return Err(restless(Some(format!("a {kind} is not deleted: {}", left["status"]))));
+                }
+                tokio::time::sleep(QUIET).await;
+            }
+        }
+        Ok(())
     }
 
     /// Waits until the counts are so; how long that took.

@@ -7,6 +7,7 @@ use super::environment::{Environment, Server};
 use super::table::Row;
 use super::{BenchError, margin, workload};
 use crate::simulation::{is_of_registry, is_ready};
+use crate::world::values::set_default_timings;
 use crate::world::{ACCOUNT_ID, ClusterSpec, Flags, Options, World};
 
 /// The names of these rows.
@@ -22,6 +23,7 @@ const MINUTES: u64 = 240;
 
 fn flags(has_owner: bool) -> Flags {
     let mut flags = Flags::default();
+    set_default_timings(&mut flags);
     ClusterSpec { owner: has_owner.then(|| "bench".to_owned()), ..ClusterSpec::named("first") }
         .configure(&mut flags);
     flags
@@ -41,24 +43,26 @@ fn row(at: usize, what: String, counts: String, target: &str, met: bool) -> Row 
 }
 
 pub(super) async fn create() -> Result<Row, BenchError> {
-    let mut found = [(0, 0); 2];
+    let (mut found, mut cost) = ([(0, 0); 2], String::new());
     for (has_owner, found) in [false, true].into_iter().zip(&mut found) {
         let mut place = Environment::new(Server::Sandbox).await?.enterprise();
         place.flags = flags(has_owner);
         workload::with_zones(&place, workload::the_zone()).await?;
         let sample = workload::create(&place, workload::the_records(RECORDS)).await?;
         *found = (sample.counts.writes, sample.usage.unwrap_or_default().peak);
+        cost = sample.times();
     }
     let [(writes, peak), (with_owner, peak_with_owner)] = found;
     let more = peak_with_owner.saturating_sub(peak);
     let counts = format!("{with_owner} writes instead of {writes}, {more} KiB more");
-    Ok(row(
+    let row = row(
         1,
         format!("{RECORDS} new records with an owner ID"),
         counts,
         &format!("<= 2x writes, <= {} MiB more", MEMORY_MAX / 1024),
         with_owner <= 2 * writes && more <= MEMORY_MAX,
-    ))
+    );
+    Ok(Row { cost, ..row })
 }
 
 /// Returns a world in which so many records are Ready. It needs virtual time.

@@ -6,6 +6,7 @@ use kinds::names::gateway::{CONTROLLER, PUBLISH_THROUGH, SYNCED};
 use kinds::names::ingress::COMMENT_TEMPLATE;
 use serde_json::{Value, json};
 
+use super::defaults;
 use super::environment::{Environment, Server};
 use super::process::{Done, Running};
 use super::rows::{mib, seconds};
@@ -63,7 +64,7 @@ pub(super) async fn against_ingresses() -> Result<Row, BenchError> {
         what: format!("{ROUTES} new HTTPRoutes against {ROUTES} new Ingresses"),
         counts: format!("{calls} against {calls_max} calls"),
         cost: format!(
-            "{} against {}, {} against {}",
+            "{} against {}, {} against {} of CPU time",
             mib(peak),
             mib(base),
             seconds(time),
@@ -87,7 +88,8 @@ async fn first_start(objects: Vec<Value>, done: Done) -> Result<(u64, u64, Durat
     let before = place.counts()?;
     place.apply(objects).await?;
     let mut running = Running::serving(&place, None).await?;
-    let took = running.rest(&place, running.since, done).await?;
+    running.rest(&place, running.since, done).await?;
+    let took = running.cpu()?;
     let peak = running.usage()?.unwrap_or_default().peak;
     running.stop().await?;
     Ok(((place.counts()? - before).calls(), peak, took))
@@ -97,7 +99,7 @@ async fn first_start(objects: Vec<Value>, done: Done) -> Result<(u64, u64, Durat
 pub(super) async fn changes() -> Result<[Row; 2], BenchError> {
     let ingress = Some(COMMENT_TEMPLATE.to_owned());
     let mut world =
-        World::new(Options { empty: true, ingress, gateway: GatewayApi::Later, ..Options::default() })?;
+        defaults::world(Options { empty: true, ingress, gateway: GatewayApi::Later, ..Options::default() })?;
     ingresses::add_zones(&world.cloudflare);
     let [class, mut published] = parents("other", OTHER_CONTROLLER);
     published["metadata"]["annotations"] = json!({ PUBLISH_THROUGH: "native" });
@@ -110,7 +112,9 @@ pub(super) async fn changes() -> Result<[Row; 2], BenchError> {
 
     world.kubernetes.apply(route(ROUTES + 1, "native"))?;
     let [reads, writes, _] = effects(&mut world).await;
-    let are_all_served = world.cloudflare.records_anywhere().len() == 2 * (ROUTES + 2);
+    let records = world.cloudflare.records_anywhere();
+    let are_all_served =
+        records.iter().filter(|(zone, _)| zone != defaults::REGISTRY_ZONE).count() == 2 * (ROUTES + 2);
     let new = Row {
         name: "route-new",
         what: format!("one new HTTPRoute among {ROUTES}"),
@@ -145,7 +149,9 @@ fn report_as_other(world: &World, message: &str) -> Result<(), BenchError> {
 
 /// Returns the reads and writes to Cloudflare and the writes to Kubernetes that follow.
 pub(super) async fn effects(world: &mut World) -> [u64; 3] {
+    defaults::stop_host_check(world);
     world.cloudflare.log().reset();
-    let writes = world.advance(EFFECTS).await.writes;
-    [world.cloudflare.log().total() - writes.cloudflare, writes.cloudflare, writes.kubernetes]
+    let kubernetes = world.advance(EFFECTS).await.writes.kubernetes;
+    let log = world.cloudflare.log();
+    [log.total() - log.writes(), log.writes(), kubernetes]
 }

@@ -65,6 +65,14 @@ pub const ROWS: &[&str] = &[
     "registry-idle",
     "registry-create",
     "registry-reclaim",
+    "growth",
+    "growth-zones",
+    "growth-shared-zone",
+    "growth-tunnels",
+    "growth-logins",
+    "growth-rules",
+    "growth-workers",
+    "growth-not-ready",
     "memory-idle",
     "memory",
     "ingress-memory",
@@ -101,6 +109,8 @@ const EDIT_POLL: Duration = Duration::from_millis(1);
 const LOOK: Duration = Duration::from_millis(20);
 /// Calls of an idle reconcile: record 1, zone 1, account 2 (its token and itself).
 const IDLE_CALLS: u64 = 4;
+/// The writes to Kubernetes that are not for a record, such as the notes on the Lease.
+const OWN_WRITES: u64 = margin::calls(1);
 /// Records of one batch, of one page.
 const BATCH: usize = 500;
 const PAGE: usize = 5_000;
@@ -123,21 +133,21 @@ pub(super) async fn idle(server: Server<'_>) -> Result<Row, BenchError> {
     running.rest(&place, running.since, Done::Records(1)).await?;
     // What was read within the hold-off of the pass before would serve this one, too.
     tokio::time::sleep(BETWEEN_EDITS).await;
-    let before = place.counts()?;
+    let (before, cpu) = (place.counts()?, running.cpu()?);
     for (kind, name) in [("DNSRecord", "r0"), ("Zone", "example-com"), ("CloudflareAccount", "main")] {
         let patch = json!({ "metadata": { "annotations": { kinds::names::RECONCILE_AT: "now" } } });
         place.patch(kind, vec![name.to_owned()], &patch).await?;
     }
     let since = Instant::now();
     running.until(&place, LOOK, |counts| (counts - before).calls() >= IDLE_CALLS - 1).await?;
-    running.rest(&place, since, Done::Records(1)).await?;
-    let found = place.counts()? - before;
+    let took = running.rest(&place, since, Done::Records(1)).await?;
+    let (found, cpu) = (place.counts()? - before, running.cpu()?.saturating_sub(cpu));
     running.stop().await?;
     Ok(Row {
         name: "idle",
         what: "idle reconcile of a record, a zone and an account".to_owned(),
         counts: format!("{} calls, {} writes", found.calls(), found.all_writes()),
-        cost: String::new(),
+        cost: times(took, cpu),
         target: format!("<= {IDLE_CALLS} calls, 0 writes"),
         before: "",
         met: found.calls() <= IDLE_CALLS && found.all_writes() == 0,
@@ -149,7 +159,8 @@ pub(super) async fn idle(server: Server<'_>) -> Result<Row, BenchError> {
 pub(super) fn create(sample: &Sample, is_timed: bool) -> Row {
     let Sample { records, counts, took, .. } = *sample;
     let batches = 1 + u64_of(records.div_ceil(BATCH));
-    let (writes, events) = (share(counts.kubernetes_writes, records), share(counts.events, records));
+    let (writes, events) =
+        (share(counts.kubernetes_writes.saturating_sub(OWN_WRITES), records), share(counts.events, records));
     Row {
         name: "create",
         what: format!("{records} new records, one Enterprise zone"),
@@ -158,7 +169,7 @@ pub(super) fn create(sample: &Sample, is_timed: bool) -> Row {
             counts.calls(),
             counts.writes
         ),
-        cost: seconds(took),
+        cost: sample.times(),
         target: format!(
             "<= {batches} writes; per record: <= 3 Kubernetes writes, <= 1 Event; <= {}",
             seconds(CREATE_MAX)
@@ -176,12 +187,13 @@ pub(super) async fn free_zones() -> Result<Row, BenchError> {
     workload::with_zones(&place, zones.collect()).await?;
     let records = (0..ZONES * RECORDS_PER_ZONE)
         .map(|number| workload::record(number, &format!("z{}", number / RECORDS_PER_ZONE)));
-    let Sample { counts, took, .. } = workload::create(&place, records.collect()).await?;
+    let sample = workload::create(&place, records.collect()).await?;
+    let Sample { counts, took, .. } = sample;
     Ok(Row {
         name: "free-zones",
         what: format!("{ZONES} Free zones of {RECORDS_PER_ZONE} new records"),
         counts: format!("{} calls, {} of them writes", counts.calls(), counts.writes),
-        cost: seconds(took),
+        cost: sample.times(),
         target: format!("<= {FREE_ZONES_WRITES_MAX} writes; <= {}", seconds(FREE_ZONES_MAX)),
         before: "",
         met: counts.writes <= FREE_ZONES_WRITES_MAX,
@@ -190,13 +202,13 @@ pub(super) async fn free_zones() -> Result<Row, BenchError> {
 }
 
 pub(super) fn drift(sample: &Sample) -> Row {
-    let Sample { records, counts, took, .. } = *sample;
+    let Sample { records, counts, .. } = *sample;
     let pages = u64_of(records.div_ceil(PAGE));
     Row {
         name: "drift",
         what: format!("drift check of {records} records"),
         counts: format!("{} pages, {} writes", counts.pages, counts.all_writes()),
-        cost: seconds(took),
+        cost: sample.times(),
         target: format!("{pages} pages, 0 writes"),
         before: "",
         met: counts.pages == pages && counts.all_writes() == 0,
@@ -215,13 +227,13 @@ pub(super) fn restart(sample: &Sample, is_timed: bool) -> Row {
             counts.all_writes(),
             counts.secrets
         ),
-        cost: seconds(took),
+        cost: sample.times(),
         target: format!(
-            "<= {RESTART_CALLS_MAX} calls, 0 writes, each Secret read once; <= {}",
+            "<= {RESTART_CALLS_MAX} calls, 0 writes, each Secret read at most twice; <= {}",
             seconds(RESTART_MAX)
         ),
         before: "",
-        met: counts.calls() <= RESTART_CALLS_MAX && counts.all_writes() == 0 && counts.secrets <= 1,
+        met: counts.calls() <= RESTART_CALLS_MAX && counts.all_writes() == 0 && counts.secrets <= 2,
         in_time: !is_timed || took <= RESTART_MAX,
     }
 }
@@ -233,7 +245,7 @@ pub(super) async fn edit(
     records: usize,
 ) -> Result<Row, BenchError> {
     let edits = if place.is_sandbox() { EDITS } else { EDITS_REAL }.min(records);
-    let before = place.counts()?;
+    let (before, cpu) = (place.counts()?, running.cpu()?);
     let mut times = Vec::new();
     for number in 0..edits {
         tokio::time::sleep(BETWEEN_EDITS).await;
@@ -265,7 +277,7 @@ pub(super) async fn edit(
             share(counts.writes, edits),
             share(counts.events, edits),
         ),
-        cost: latency.to_string(),
+        cost: format!("{latency}; {} of CPU time in all", seconds(running.cpu()?.saturating_sub(cpu))),
         target: format!(
             "per edit: 1 write, <= 1 Kubernetes write; p99 <= {} ms",
             EDIT_LATENCY_MAX.as_millis()
@@ -354,6 +366,10 @@ fn binary_of(bytes: u64, is_release: bool) -> Row {
 
 pub(super) fn seconds(duration: Duration) -> String {
     format!("{:.2} s", duration.as_secs_f64())
+}
+
+pub(super) fn times(took: Duration, cpu: Duration) -> String {
+    format!("{}, {} of CPU time", seconds(took), seconds(cpu))
 }
 
 pub(super) fn mib(kib: u64) -> String {

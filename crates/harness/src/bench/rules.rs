@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 
 use super::BenchError;
 use super::counts::Counts;
+use super::defaults;
 use super::process::is_ready;
 use super::table::Row;
 use super::workload::zone;
 use crate::random::Random;
-use crate::scenario::simulate;
 use crate::world::{ACCOUNT_ID, Options, World};
 
 /// The names of these rows. They are measured one after the other in the same zone.
@@ -48,12 +48,8 @@ struct Cost {
     peak: usize,
 }
 
-/// Measures all of [`ROWS`]. Must not be called on a runtime's thread.
-pub(super) fn measure() -> Result<[Row; 4], BenchError> {
-    simulate(rows()).map_err(BenchError::Runtime)?
-}
-
-async fn rows() -> Result<[Row; 4], BenchError> {
+/// Measures all of [`ROWS`].
+pub(super) async fn measure() -> Result<[Row; 4], BenchError> {
     let mut world = enterprise_world()?;
     let mut random = Random::new(1);
     let mut order = shuffled(&mut random, (0..RULES).collect());
@@ -112,7 +108,7 @@ fn row(name: &'static str, what: String, cost: &Cost, target: String, met: bool)
 
 /// A world without an operator, in which every namespace adopts the same Enterprise zone.
 fn enterprise_world() -> Result<World, BenchError> {
-    let world = World::new(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
+    let world = defaults::world(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
     world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Plan::Enterprise);
     for name in (0..NAMESPACES).map(namespace) {
         world

@@ -11,6 +11,7 @@ use super::BenchError;
 use super::counts::Counts;
 use super::environment::Environment;
 use super::process::{Done, Running};
+use super::rows::times;
 use crate::usage::Usage;
 
 /// The zone of the curve's records.
@@ -67,6 +68,12 @@ pub(super) struct Sample {
     pub(super) usage: Option<Usage>,
     /// From the moment it could begin to the last request.
     pub(super) took: Duration,
+}
+
+impl Sample {
+    pub(super) fn times(&self) -> String {
+        times(self.took, self.usage.unwrap_or_default().cpu)
+    }
 }
 
 /// Begins to measure.
@@ -234,7 +241,7 @@ pub(super) async fn edit_and_delete(
     let edit = begun.end(Workload::Edit, place, running, took)?;
     let begun = Measurement::with(place, running, records)?;
     let since = Instant::now();
-    place.delete_records(names(records)).await?;
+    place.delete(&the_records(records)).await?;
     let took = running.rest(place, since, Done::Records(0)).await?;
     let delete = begun.end(Workload::Delete, place, running, took)?;
     Ok([edit, delete])

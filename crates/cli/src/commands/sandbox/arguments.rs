@@ -161,6 +161,10 @@ pub struct BenchArguments {
     #[arg(long, env = "KFLARE_BENCH_SIZES", value_name = "NUMBERS", value_delimiter = ',', value_parser = record_count(), default_values_t = [10, 100, 1_000, 10_000])]
     pub sizes: Vec<u32>,
 
+    /// Size that the `growth` benchmarks compare with ten times as many; each has its own by default
+    #[arg(long, env = "KFLARE_BENCH_GROWTH_SIZE", value_name = "NUMBER")]
+    pub growth_size: Option<usize>,
+
     /// Output format
     #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
     pub output: Output,

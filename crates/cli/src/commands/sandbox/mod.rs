@@ -73,7 +73,12 @@ fn measure(arguments: &BenchArguments) -> anyhow::Result<ExitCode> {
     };
     let sizes: Vec<usize> = arguments.sizes.iter().filter_map(|size| usize::try_from(*size).ok()).collect();
     let progress = Progress::begin("running benchmarks, which takes minutes");
-    let order = bench::BenchOptions { server, rows: &arguments.rows, sizes: &sizes };
+    let order = bench::BenchOptions {
+        server,
+        rows: &arguments.rows,
+        sizes: &sizes,
+        growth_size: arguments.growth_size,
+    };
     let at = RefCell::new("cannot run the benchmarks".to_owned());
     let table = bench::run(order, &|text| {
         progress.set_message(|| text.clone());
