@@ -10,14 +10,14 @@ use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
 use operator::limits::NEW_LEADER_PERIOD;
 use plan::MemberId;
-use plan::model::finding::Finding;
+use plan::model::finding::{Finding, Scope};
 use plan::routing::index::blocked_hosts;
 use plan::routing::model::events::{is_about_plain_http, is_about_standby};
 use plan::trace::{Checked, HostCheck};
 use serde_json::Value;
 
 use super::list::list_where;
-use super::{ClusterError, host_check, legacy, timed_request};
+use super::{ClusterError, host_check, timed_request};
 
 /// What the commands say while [`Events::is_leader_new`].
 pub(crate) const JUST_STARTED: &str =
@@ -27,18 +27,11 @@ pub(crate) const JUST_STARTED: &str =
 const OUTLASTING_A_SYNC: [Reason; 3] =
     [Reason::ZoneNotActive, Reason::CertificateNotCovering, Reason::TunnelRenamed];
 
-/// One of kflare's Events.
-struct Stored {
-    event: plan::Event,
-    /// Whether its finding is from its annotation, rather than from its note.
-    is_annotated: bool,
-}
-
 /// kflare's Events that may still apply.
 #[derive(Default)]
 pub(crate) struct Events {
     /// By the UID of their object and by their own namespace, newest first.
-    by_object: BTreeMap<(String, String), Vec<Stored>>,
+    by_object: BTreeMap<(String, String), Vec<plan::Event>>,
     /// Whether the leader is so new that it may not have reported its Warnings yet.
     pub(crate) is_leader_new: bool,
     /// The value of `kflare.dev/kept-hosts` on the Lease, which is read for the leader anyway.
@@ -112,7 +105,7 @@ impl Events {
     }
 
     /// Leaves out the Events in other namespaces, because anyone who may create Events there could have written them.
-    fn of(&self, Resource { metadata, .. }: &Resource) -> &[Stored] {
+    fn of(&self, Resource { metadata, .. }: &Resource) -> &[plan::Event] {
         self.by_object.get(&(metadata.uid.clone(), metadata.namespace.clone())).map_or(&[], Vec::as_slice)
     }
 
@@ -125,8 +118,8 @@ impl Events {
             synced.partition(|condition| condition["status"] == "True");
         // A condition is current, and so counts as newer than every Event.
         let mut is_before_sync = !met.is_empty() && unmet.is_empty();
-        let (mut events, mut annotated_reasons) = (Vec::new(), BTreeSet::new());
-        for Stored { event, is_annotated } in self.of(route) {
+        let (mut events, mut reasons) = (Vec::new(), BTreeSet::new());
+        for event in self.of(route) {
             if event.reason == Reason::CloudflareSynced {
                 is_before_sync = true;
             } else if !is_before_sync
@@ -134,16 +127,16 @@ impl Events {
                 || is_about_plain_http(event)
                 || is_about_standby(event.reason)
             {
-                annotated_reasons.extend(is_annotated.then_some(event.reason));
+                reasons.insert(event.reason);
                 events.push(event.clone());
             }
         }
-        // The Event of a condition may have expired, or be an earlier release's.
+        // The Event of a condition may have expired. Its reason then says what it usually means.
         let of_conditions = unmet.into_iter().filter_map(|condition| {
             let (reason, note) =
                 (Reason::named(as_text(&condition["reason"]))?, as_text(&condition["message"]));
-            let finding = Some(Box::new(legacy::finding(reason, note)));
-            (!annotated_reasons.contains(&reason)).then(|| plan::Event {
+            let finding = Some(Box::new(Finding::new(reason, Scope::All)));
+            (!reasons.contains(&reason)).then(|| plan::Event {
                 normal: false,
                 reason,
                 note: note.to_owned(),
@@ -158,73 +151,61 @@ impl Events {
     /// Returns the reason and the note of the newest Warning about one host of an object that a DNSPublisher publishes.
     pub(crate) fn of_published(&self, source: &Resource, host: &str) -> Option<(Reason, &str)> {
         let names_host = |finding: &Finding| finding.scope.named().iter().any(|named| named == host);
-        let mut events = self.of(source).iter().map(|stored| &stored.event);
-        let found = events.find(|event| !event.normal && event.finding.as_deref().is_some_and(names_host))?;
+        let found = self
+            .of(source)
+            .iter()
+            .find(|event| !event.normal && event.finding.as_deref().is_some_and(names_host))?;
         Some((found.reason, &found.note))
     }
 }
 
 /// Takes Events from the oldest to the newest.
-fn by_object(found: Vec<Event>) -> BTreeMap<(String, String), Vec<Stored>> {
-    let mut all = BTreeMap::<_, Vec<Stored>>::new();
+fn by_object(found: Vec<Event>) -> BTreeMap<(String, String), Vec<plan::Event>> {
+    let mut all = BTreeMap::<_, Vec<plan::Event>>::new();
     for event in found.into_iter().rev() {
         let uid = event.regarding.as_ref().and_then(|object| object.uid.clone()).unwrap_or_default();
-        all.entry((uid, event.namespace().unwrap_or_default())).or_default().extend(Stored::of(event));
+        all.entry((uid, event.namespace().unwrap_or_default())).or_default().extend(parse(event));
     }
     all.values_mut().for_each(remove_ended);
     all
 }
 
-impl Stored {
-    /// Returns `None` for an Event that neither reports a problem or a state nor ends one.
-    fn of(event: Event) -> Option<Self> {
-        let reason = Reason::named(event.reason.as_deref()?)?;
-        let annotated =
-            event.annotations().get(names::FINDING).and_then(|value| Finding::from_annotation(value));
-        // The Event about a missing reference is Normal at first, but the host is down from the start.
-        let is_early = reason != Reason::WarningResolved && !is_about_standby(reason) && annotated.is_some();
-        let normal = event.type_.as_deref() != Some("Warning") && !is_early;
-        let (is_annotated, note) = (annotated.is_some(), event.note.unwrap_or_default());
-        let finding = match reason {
-            Reason::CloudflareSynced => None,
-            Reason::WarningResolved => annotated,
-            _ if normal && !is_about_standby(reason) => return None,
-            _ => Some(annotated.unwrap_or_else(|| legacy::finding(reason, &note))),
-        };
-        Some(Self {
-            event: plan::Event { normal, reason, note, finding: finding.map(Box::new) },
-            is_annotated,
-        })
-    }
+/// Returns `None` for an Event that neither reports a problem or a state nor ends one.
+fn parse(event: Event) -> Option<plan::Event> {
+    let reason = Reason::named(event.reason.as_deref()?)?;
+    let annotated = event.annotations().get(names::FINDING).and_then(|value| Finding::from_annotation(value));
+    // The Event about a missing reference is Normal at first, but the host is down from the start.
+    let is_early = reason != Reason::WarningResolved && !is_about_standby(reason) && annotated.is_some();
+    let normal = event.type_.as_deref() != Some("Warning") && !is_early;
+    let finding = match reason {
+        Reason::CloudflareSynced => None,
+        Reason::WarningResolved => Some(annotated?),
+        _ if normal && !is_about_standby(reason) => return None,
+        // A later release may store a finding that this one cannot read.
+        _ => Some(annotated.unwrap_or_else(|| Finding::new(reason, Scope::All))),
+    };
+    Some(plan::Event { normal, reason, note: event.note.unwrap_or_default(), finding: finding.map(Box::new) })
 }
 
 /// Takes the Events of one object, newest first. Removes each `WarningResolved` with what it ends, and all but the newest
 /// state of each standby.
-fn remove_ended(events: &mut Vec<Stored>) {
-    let (mut findings, mut notes, mut standbys) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-    events.retain(|Stored { event, .. }| match (event.reason, event.finding.as_deref()) {
+fn remove_ended(events: &mut Vec<plan::Event>) {
+    let (mut findings, mut standbys) = (BTreeSet::new(), BTreeSet::new());
+    events.retain(|event| match (event.reason, event.finding.as_deref()) {
         (Reason::WarningResolved, Some(finding)) => {
             standbys.extend(finding.is_state_of_standby().then(|| finding.scope.clone()));
             findings.insert(finding.clone());
             false
         }
-        (Reason::WarningResolved, None) => {
-            standbys.extend(legacy::ended_standby(&event.note));
-            notes.insert(event.note.clone());
-            false
-        }
         (reason, Some(finding)) if is_about_standby(reason) => standbys.insert(finding.scope.clone()),
-        (_, Some(finding)) => {
-            !findings.contains(finding) && !notes.contains(&legacy::note_that_ends(&event.note))
-        }
+        (_, Some(finding)) => !findings.contains(finding),
         (_, None) => true,
     });
 }
 
 #[cfg(test)]
 mod tests {
-    use plan::model::finding::{Impact, Scope};
-    use plan::routing::model::events::resolved_note;
+    use plan::model::finding::Impact;
     use serde_json::json;
 
     use super::*;
@@ -254,17 +235,15 @@ mod tests {
     }
 
     #[test]
-    fn a_warning_ends_by_its_finding_or_else_by_its_note() {
+    fn a_warning_ends_by_its_finding() {
         let reason = Reason::BackendUnavailable;
         let [a, b] = ["a.example.com", "b.example.com"].map(|host| Finding::new(reason, Scope::host(host)));
         let events = vec![
             event(reason, "first of a", Some(&a)),
             event(reason, "second of a", Some(&a)),
-            event(reason, "first of b", Some(&b)),
             event(reason, "second of b", Some(&b)),
             event(reason, "second of b", Some(&b)),
             event(Reason::WarningResolved, "nonsense", Some(&a)),
-            event(Reason::WarningResolved, &resolved_note("first of b"), None),
         ];
         assert_eq!(standing(events, &[]), (vec!["second of b".to_owned()], false));
     }
@@ -278,7 +257,7 @@ mod tests {
             event(Reason::ZoneNotActive, "pending", None),
             event(Reason::StandbyReady, "down", Some(&down)),
             event(Reason::StandbyReady, "up", Some(&state("a.example.com"))),
-            event(Reason::StandbyNotReady, "host \"b.example.com\" is served by this cluster; old", None),
+            event(Reason::StandbyNotReady, "older", Some(&state("b.example.com"))),
             event(Reason::StandbyReady, "newer", Some(&state("b.example.com"))),
             event(Reason::WarningResolved, "nonsense", Some(&state("b.example.com"))),
             event(Reason::CloudflareSynced, "synced", None),
@@ -287,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn a_condition_counts_unless_an_annotated_event_has_its_reason() {
+    fn a_condition_counts_unless_an_event_has_its_reason() {
         let reason = Reason::CloudflareSyncFailed;
         let failed = json!({ "type": names::gateway::SYNCED, "status": "False", "reason": reason.name(), "message": "condition" });
         let annotated = || vec![event(reason, "event", Some(&Finding::new(reason, Scope::All)))];

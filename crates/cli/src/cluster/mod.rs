@@ -12,7 +12,6 @@ pub(super) mod gateways;
 mod host_check;
 pub(super) mod installation;
 pub(super) mod leader;
-pub(super) mod legacy;
 pub(super) mod list;
 pub(super) mod open_zones;
 pub(super) mod optional;

@@ -32,7 +32,7 @@ use super::gateways::Gateways;
 use super::installation::Installation;
 use super::list::{self, list};
 use super::sources::Used;
-use super::{ClusterError, legacy, timed_request};
+use super::{ClusterError, timed_request};
 use crate::flags::controllers::Controller;
 
 pub(crate) struct Snapshot {
@@ -97,7 +97,6 @@ impl Snapshot {
             let found = list::resources(client, server, kind, watched).await;
             missing.extend(matches!(found, Ok(None)).then_some(kind));
             for resource in noted(&mut unread, kind.name, found)?.into_iter().flatten().map(Resource::from) {
-                let resource = legacy::with_finding(kind, resource);
                 match scope.includes(kind, &resource) {
                     true => drop(objects.insert((kind.name, resource.key()), resource)),
                     false => excluded.push((kind, resource)),

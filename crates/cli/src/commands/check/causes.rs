@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
 use plan::model::finding::{self, Impact, Remark};
+use plan::model::message::NEEDS_PERMISSION;
 use plan::model::policy::{BEFORE_RESUMING, is_paused};
 use plan::routing::model::events::is_about_standby;
 use plan::routing::model::watched::Watched;
@@ -13,7 +14,6 @@ use plan::trace::{Host, State};
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use super::{Resources, ancestors, traffic, zone_of};
-use crate::cluster::legacy::missing_permission;
 use crate::cluster::{Events, Snapshot, is_in_sync};
 
 /// The Warnings that delay a change without failing the check. It fails anyway if they leave a host down.
@@ -88,6 +88,14 @@ fn root_causes<Id: Ord>(causes: &BTreeMap<Id, Id>) -> BTreeMap<&Id, &Id> {
         roots.extend(chain.into_iter().map(|id| (id, root)));
     }
     roots
+}
+
+/// Returns the permission that a message names as missing, and where it is granted. It only shortens the output.
+fn missing_permission(message: &str) -> Option<(&str, GrantedOn)> {
+    let (name, rest) = message.split_once(NEEDS_PERMISSION)?.1.strip_prefix('"')?.split_once('"')?;
+    let rest = rest.strip_prefix(" or \"").and_then(|alias| Some(alias.split_once('"')?.1)).unwrap_or(rest);
+    let mut places = [GrantedOn::Zone, GrantedOn::Account].into_iter();
+    Some((name, places.find(|on| rest.starts_with(&format!(" on the {on}")))?))
 }
 
 /// Words a refused read, create, update and delete alike, because they have one fix. For an account, a wrong ID is as likely.
@@ -181,6 +189,14 @@ pub(super) fn of_routes(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_permission_of_every_kind_is_read_back_from_its_message() {
+        for permission in kinds::KINDS.iter().map(|kind| kind.permissions.read) {
+            let message = format!("cannot read it{NEEDS_PERMISSION}{permission}: 403");
+            assert_eq!(missing_permission(&message), Some((permission.name, permission.on)));
+        }
+    }
 
     #[test]
     fn a_chain_of_any_length_and_a_cycle_each_have_one_root_cause() {

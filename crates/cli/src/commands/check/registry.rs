@@ -5,13 +5,12 @@ use kinds::json::as_text;
 use operator::registry::Opened;
 use plan::model::finding::{Remark, of_resource};
 use plan::registry::{Registry, ignored_warning};
-use plan::routing::model::{Selection, account_kind};
+use plan::routing::model::Selection;
 
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, not_checked};
 use super::{Check, ZONE, traffic};
 use crate::cloudflare::is_in_zone;
-use crate::cluster::legacy;
 
 const SUBJECT: &str = "Ownership registry";
 
@@ -56,8 +55,7 @@ fn warning_about_peers(registry: &Registry) -> Option<String> {
 
 /// Only the operator knows whether its writes succeed, and it says so on the account.
 fn write_error(account: &Resource) -> Option<String> {
-    let account = legacy::with_finding(kinds::kind(account_kind())?, account.clone());
-    let (remark, message) = of_resource(&account)?;
+    let (remark, message) = of_resource(account)?;
     (remark == Remark::RegistryUnwritable).then(|| message.to_owned())
 }
 

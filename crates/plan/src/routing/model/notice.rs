@@ -360,7 +360,7 @@ pub enum Notice {
     Synced,
 }
 
-/// Writes the hosts in the form that the commands of earlier releases read.
+/// Names one host or several in a message.
 pub(crate) fn name_hosts(hosts: &[String]) -> String {
     format!("{} {:?}", if hosts.len() == 1 { "host" } else { "hosts" }, hosts.join(" "))
 }

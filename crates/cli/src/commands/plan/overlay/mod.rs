@@ -24,7 +24,6 @@ use serde_json::{Value, json};
 pub(super) use self::error::OverlayError;
 use super::{annotations, exported, gaps, notes};
 use crate::cluster::crds::OutdatedCrd;
-use crate::cluster::legacy;
 use crate::manifest::{Admission, Location, Manifest, ValidationError, skipped, validation};
 use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{self, Live, Overlaid, is_edit};
@@ -121,7 +120,7 @@ impl<'c> Layer<'c> {
         layer.overlay.notes.extend(notes::forbidden(&cluster.unlisted));
         for (member, object) in &cluster.objects {
             let Some(kind) = kinds::kind(member.kind) else { continue };
-            let resource = legacy::with_finding(kind, Resource::from(object.clone()));
+            let resource = Resource::from(object.clone());
             layer.overlay.before.insert(member.clone(), resource.clone());
             layer.objects.insert(member.clone(), (kind, resource));
         }

@@ -7,7 +7,6 @@ use plan::model::finding::{Finding, Impact};
 use sandbox::fault::{Fault, Target};
 
 use super::*;
-use crate::cluster::legacy;
 
 /// Returns the reason, the note and the finding of each Warning about a route.
 fn warnings(world: &World) -> Vec<(Reason, String, Finding)> {
@@ -23,33 +22,6 @@ fn warnings(world: &World) -> Vec<(Reason, String, Finding)> {
         (reason, event["message"].as_str().unwrap().to_owned(), finding.unwrap())
     };
     events.into_iter().map(read).collect()
-}
-
-#[test]
-fn the_note_of_each_mistake_gives_the_finding_in_its_annotation() {
-    in_world(Options { connector: true, ..options() }, async |world| {
-        serve_with_mistakes(world).await;
-        let refused = ingress("refused", "origin", 80)
-            .replace("\"/\"", "\"/(\"")
-            .replace("Prefix", "ImplementationSpecific");
-        let restricted = ingress("restricted", "origin", 80).replace(
-            "restricted}",
-            "restricted, annotations: {nginx.ingress.kubernetes.io/auth-type: basic}}",
-        );
-        apply(world, &(refused + &restricted));
-        world.start();
-        world.settle().await;
-        tokio::time::sleep(Duration::from_secs(40)).await;
-        let warnings = warnings(world);
-        assert!(warnings.len() >= 7, "{warnings:?}");
-        for (reason, note, finding) in warnings {
-            assert_eq!(
-                Finding { awaits_reference: finding.awaits_reference, ..legacy::finding(reason, &note) },
-                finding,
-                "{note}"
-            );
-        }
-    });
 }
 
 #[test]
