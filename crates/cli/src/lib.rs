@@ -17,6 +17,8 @@ mod manifest;
 pub mod output;
 mod preview;
 pub mod process;
+#[cfg(test)]
+mod tests;
 mod trace;
 
 // Cargo.toml says why these are dependencies.

@@ -48,8 +48,6 @@ pub struct Config {
     pub caller_token: Option<CallerToken>,
     /// The kinds to reconcile. Empty when only routes are served.
     pub kinds: &'static [&'static Kind],
-    /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
-    pub unlisted: Vec<&'static Kind>,
     /// The maximum number of concurrent reconciles.
     pub concurrency: usize,
     /// The maximum number of concurrent reconciles of one kind.
@@ -90,7 +88,6 @@ impl Config {
             token_reload_file: None,
             caller_token: None,
             kinds: kinds::KINDS,
-            unlisted: Vec::new(),
             concurrency: CONCURRENCY,
             concurrency_per_kind: usize::MAX,
             scope: Scope::default(),

@@ -227,7 +227,6 @@ impl Operator {
 
 fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let mut cache = Cache::new(config.kinds);
-    cache.unlisted.clone_from(&config.unlisted);
     (cache.scope, cache.settings) = (config.scope.clone(), Arc::clone(&config.settings));
     let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
     let mut index = config.routing.clone().map(Index::new);

@@ -332,10 +332,6 @@ pub(crate) const HOST_HOLDERS_MAX: usize = 400;
 /// Kubernetes allows for a resource. A publisher with more keeps them only in memory.
 pub const PUBLISHED_HASHES_MAX: usize = 100_000;
 
-/// How often a DNSPublisher writes the same records to a status that does not get them. A failed write is retried, but an
-/// older CRD drops the field every time.
-pub(crate) const UNSTORED_WRITES_MAX: u8 = 3;
-
 /// How often a YAML text is parsed again to tolerate a slip that Go's parser accepts. Each time costs a whole parse.
 pub(crate) const YAML_RESPELLINGS_MAX: usize = 100;
 

@@ -24,32 +24,17 @@ const PARTS_SHOWN: usize = 5;
 /// The OpenAPI extension that marks an object whose unknown fields are kept.
 const PRESERVE_UNKNOWN_FIELDS: &str = "x-kubernetes-preserve-unknown-fields";
 
-/// Status fields that are written only if a spec field is set. A CRD that lacks both still works.
-const CONDITIONAL_STATUS: [(&str, &str); 1] = [("status.content", "spec.contentFrom")];
-
-/// Status fields that kflare stops writing when the API server drops them. A CRD that lacks them still works.
-const OPTIONAL_STATUS: [&str; 2] = ["status.hostsDown", "status.publishedRecords"];
-
 /// An installed CRD that lacks something this version of kflare uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OutdatedCrd {
     definition: String,
     /// The missing field paths, enum values and subresources.
     missing: Vec<String>,
-    /// Whether the operator would be unable to store its status.
-    is_fatal: bool,
 }
 
-impl OutdatedCrd {
-    /// Whether this is the CRD of that kind.
-    pub(crate) fn is_of(&self, kind: &kinds::Kind) -> bool {
-        self.definition == super::optional::crd_name(kind)
-    }
-
-    /// Whether the operator cannot reconcile the kind with this CRD.
-    pub(crate) fn is_fatal(&self) -> bool {
-        self.is_fatal
-    }
+/// The name of a kind's CRD, such as `zones.kflare.dev`.
+pub(crate) fn name(kind: &kinds::Kind) -> String {
+    format!("{}.{}", kind.plural, names::GROUP)
 }
 
 impl fmt::Display for OutdatedCrd {
@@ -144,26 +129,13 @@ fn gap(ours: &Value, resources: Option<&Value>, theirs: Option<&Value>) -> Optio
             missing.push("the status subresource".to_owned());
         }
     }
-    let mut is_fatal = !missing.is_empty();
     if let Some(theirs) = theirs {
         let ours = &ours["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
         for part in ["spec", "status"] {
             compare(&ours["properties"][part], &theirs["properties"][part], part, &mut missing);
         }
-        let is_unused = |it: &str| {
-            CONDITIONAL_STATUS
-                .iter()
-                .any(|(status, spec)| *status == it && missing.iter().any(|it| it == spec))
-        };
-        is_fatal |= missing
-            .iter()
-            .any(|it| it.starts_with("status") && !is_unused(it) && !OPTIONAL_STATUS.contains(&it.as_str()));
     }
-    (!missing.is_empty()).then(|| OutdatedCrd {
-        definition: word("/metadata/name").to_owned(),
-        missing,
-        is_fatal,
-    })
+    (!missing.is_empty()).then(|| OutdatedCrd { definition: word("/metadata/name").to_owned(), missing })
 }
 
 /// Appends to `missing` the field paths and enum values that the built-in schema has and the cluster's schema lacks.
@@ -234,44 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_publisher_runs_with_a_crd_that_cannot_store_its_records() {
-        let (outdated, _) = of_cluster(|crd| {
-            if crd["spec"]["names"]["kind"] == "DNSPublisher" {
-                properties(crd, "status").remove("publishedRecords");
-            }
-        });
-        assert_eq!(Vec::from_iter(outdated.iter().map(OutdatedCrd::is_fatal)), [false]);
-    }
-
-    /// Removes the fields below `path` that are not listed.
-    fn keep_only(schema: &mut Value, path: &str, listed: &[&str]) {
-        if let Some(items) = schema.get_mut("items") {
-            keep_only(items, path, listed);
-        }
-        let Some(fields) = schema.get_mut("properties").and_then(Value::as_object_mut) else { return };
-        fields.retain(|name, _| listed.contains(&format!("{path}.{name}").as_str()));
-        for (name, field) in fields {
-            keep_only(field, &format!("{path}.{name}"), listed);
-        }
-    }
-
-    /// A line of the file has a kind's status fields in the oldest supported release, and the spec fields that they depend on.
-    #[test]
-    fn every_released_kind_runs_with_its_released_status() {
-        let crds = Vec::from_iter(kinds::CRDS.iter().map(|crd| serde_json::from_str::<Value>(crd).unwrap()));
-        for line in include_str!("released_status.txt").lines() {
-            let words = Vec::from_iter(line.split(' '));
-            let ours = crds.iter().find(|crd| crd["spec"]["names"]["kind"] == words[0]).unwrap();
-            let mut released = ours["spec"]["versions"][0]["schema"]["openAPIV3Schema"].clone();
-            for part in ["spec", "status"] {
-                keep_only(&mut released["properties"][part], part, &words);
-            }
-            assert_eq!(gap(ours, None, Some(&released)).filter(OutdatedCrd::is_fatal), None);
-        }
-    }
-
-    #[test]
-    fn a_field_of_the_spec_that_is_missing_is_named_and_no_reason_not_to_start() {
+    fn a_field_of_the_spec_that_is_missing_is_named() {
         let (outdated, _) = of_cluster(|crd| {
             if crd["spec"]["names"]["kind"] == "DNSRecord" {
                 properties(crd, "spec").remove("tags");
@@ -279,11 +214,10 @@ mod tests {
         });
         let said: Vec<String> = outdated.iter().map(ToString::to_string).collect();
         assert_eq!(said, ["dnsrecords.kflare.dev lacks spec.tags"]);
-        assert!(!outdated[0].is_fatal());
     }
 
     #[test]
-    fn a_status_that_cannot_be_kept_is_fatal() {
+    fn a_status_that_cannot_be_kept_is_named() {
         let (outdated, _) = of_cluster(|crd| {
             if crd["spec"]["names"]["kind"] == "DNSRecord" {
                 properties(crd, "status").remove("appliedFields");
@@ -300,24 +234,6 @@ mod tests {
                 "dnsrecords.kflare.dev lacks status.appliedFields"
             ]
         );
-        assert!(outdated.iter().all(OutdatedCrd::is_fatal));
-    }
-
-    #[test]
-    fn a_conditional_status_field_is_needed_only_with_its_spec_field() {
-        fn without_status(crd: &mut Value) {
-            properties(crd, "status").remove("content");
-        }
-        assert!(of_cluster(without_status).0[0].is_fatal());
-        let (outdated, _) = of_cluster(|crd| {
-            if crd["spec"]["names"]["kind"] == "DNSRecord" {
-                without_status(crd);
-                properties(crd, "spec").remove("contentFrom");
-                version(crd)["schema"]["openAPIV3Schema"]["properties"]["spec"]["x-kubernetes-validations"] =
-                    json!([]);
-            }
-        });
-        assert!(!outdated[0].is_fatal());
     }
 
     #[test]
@@ -341,11 +257,8 @@ mod tests {
             json!({"properties": {"a": {"enum": ["A"]}, "l": {"items": {"properties": {}}}, "new": {}}});
         assert_eq!(compared(ours.clone(), theirs), ["spec.a: B", "spec.l.x"]);
         assert_eq!(compared(ours.clone(), json!({ PRESERVE_UNKNOWN_FIELDS: true })), [""; 0]);
-        let gap = OutdatedCrd {
-            definition: "d".to_owned(),
-            missing: (1..=7).map(|n| n.to_string()).collect(),
-            is_fatal: false,
-        };
+        let gap =
+            OutdatedCrd { definition: "d".to_owned(), missing: (1..=7).map(|n| n.to_string()).collect() };
         assert_eq!(gap.to_string(), "d lacks 1, 2, 3, 4, 5 and 2 more");
     }
 }

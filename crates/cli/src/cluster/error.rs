@@ -12,8 +12,8 @@ const ROLE: &str = "deploy/rbac/manager.yaml";
 /// The manifest that adds kflare's kinds to the built-in `view` role.
 const VIEW_ROLE: &str = "deploy/rbac/view.yaml";
 
-/// The advice for missing or outdated CRDs and roles. Roles come first, because deletions wait while the operator may
-/// not list an installed kind.
+/// The advice for missing or outdated CRDs and roles. Roles come first, because the operator must be able to list
+/// every installed kind.
 pub(crate) const UPGRADE: &str = "install the roles and CRDs of this version, which keeps all resources: upgrade the \
     chart or, without Helm, run `kubectl apply -f deploy/rbac` and then `kflare crds | kubectl apply -f -`";
 

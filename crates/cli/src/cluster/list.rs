@@ -8,10 +8,12 @@ use kube::api::{Api, ListParams};
 use kube::core::ObjectList;
 use operator::cache::object::{Object, watched_resource};
 use operator::cache::scope;
+use operator::watch::missing_crd::is_absent_from_discovery;
 use plan::routing::model::watched::Watched;
 use serde::de::DeserializeOwned;
 
-use super::{ClusterError, optional, timed_request};
+use super::preflight::REQUEST_TIMEOUT;
+use super::{ClusterError, crds, timed_request};
 
 /// The page size for list requests, the same as client-go's.
 const PAGE: u32 = 500;
@@ -64,11 +66,17 @@ pub(crate) async fn resources(
     kind: &Kind,
     namespaces: &BTreeSet<String>,
 ) -> Result<Option<Vec<Object>>, ClusterError> {
-    match list(&scope::kind_apis(client, kind, namespaces), server, &optional::crd_name(kind)).await {
+    match list(&scope::kind_apis(client, kind, namespaces), server, &crds::name(kind)).await {
         Ok(found) => Ok(Some(found)),
-        Err(error) if optional::lacks_crd(client, kind, &error).await => Ok(None),
+        Err(error) if lacks_crd(client, kind, &error).await => Ok(None),
         Err(error) => Err(error),
     }
+}
+
+/// Whether a list failed because the kind's CRD is not installed. The API server checks permissions first, so a 403 may hide that.
+async fn lacks_crd(client: &Client, kind: &Kind, error: &ClusterError) -> bool {
+    matches!(error, ClusterError::MissingCrds(_) | ClusterError::ReadOnlyForbidden { .. })
+        && tokio::time::timeout(REQUEST_TIMEOUT, is_absent_from_discovery(client, kind)).await == Ok(true)
 }
 
 /// Lists the objects of a kind that the Ingress controller watches.

@@ -14,7 +14,6 @@ pub(super) mod installation;
 pub(super) mod leader;
 pub(super) mod list;
 pub(super) mod open_zones;
-pub(super) mod optional;
 mod preflight;
 pub(super) mod snapshot;
 pub(super) mod sources;
@@ -32,7 +31,7 @@ pub(crate) use self::error::{ClusterError, UPGRADE};
 pub(crate) use self::events::{Events, JUST_STARTED};
 pub(crate) use self::gateways::{Gateways, RIGHTS};
 pub(crate) use self::installation::{Installation, OperatorSettings, Search, Secrets, controller_names};
-pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
+pub(super) use self::preflight::{check, check_ingresses, check_namespace, timed_request};
 pub(crate) use self::snapshot::{DEPLOYMENT, EVENT, Snapshot, is_in_sync};
 use crate::flags::cluster::ClusterArguments;
 

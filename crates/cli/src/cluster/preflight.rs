@@ -5,7 +5,6 @@
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::{Namespace, Secret};
-use kinds::Kind;
 use kube::Client;
 use kube::api::{Api, ApiResource, ListParams};
 use kube::core::Status;
@@ -14,8 +13,8 @@ use operator::cache::object::{Object, watched_resource};
 use operator::cache::scope;
 use plan::routing::model::watched::Watched;
 
+use super::crds;
 use super::error::ClusterError;
-use super::{crds, optional};
 
 /// The timeout for one preflight request. A slower API server would be too slow for the operator as well.
 pub(super) const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
@@ -35,47 +34,31 @@ const MESSAGE_CHARACTERS_MAX: usize = 1_000;
 /// The maximum number of characters quoted from a server that is not Kubernetes, enough to recognise the page.
 const ANSWER_SHOWN: usize = 60;
 
-/// The result of [`check`].
-#[derive(Debug, Default)]
-pub(crate) struct Installed {
-    /// The kinds to reconcile: all but the optional ones that are not installed, and those that reference them.
-    pub(crate) kinds: Vec<&'static Kind>,
-    /// The names of the CRDs that are missing.
-    pub(crate) missing: Vec<String>,
-    /// The optional kinds that are installed but may not be listed.
-    pub(crate) forbidden: Vec<&'static Kind>,
-}
-
 /// Lists one object of each of kflare's kinds, one Secret and one Namespace, wherever the operator will watch them.
 ///
-/// Missing CRDs are an error only if all are missing. During an uninstall, one CRD may already be deleted while
+/// Returns the names of the missing CRDs, which are an error only if all are missing. During an uninstall, one CRD may already be deleted while
 /// resources of another kind still need the operator.
-pub(crate) async fn check(client: &Client, server: &str, config: &Config) -> Result<Installed, ClusterError> {
-    let mut installed = Installed { kinds: kinds::KINDS.to_vec(), ..Installed::default() };
+pub(crate) async fn check(
+    client: &Client,
+    server: &str,
+    config: &Config,
+) -> Result<Vec<String>, ClusterError> {
+    let mut missing = Vec::new();
     for kind in kinds::KINDS {
-        let name = optional::crd_name(kind);
-        match list_one(server, &name, scope::kind_apis(client, kind, &config.scope.namespaces)).await {
-            Ok(()) => continue,
-            Err(error) if optional::is_not_installed(client, kind, &error).await => {
-                installed.kinds.retain(|other| !optional::needs(other.name, kind));
-            }
-            Err(ClusterError::Forbidden { .. }) if !optional::is_core(kind.name) => {
-                installed.kinds.retain(|other| !optional::needs(other.name, kind));
-                installed.forbidden.push(kind);
-                continue;
-            }
-            Err(ClusterError::MissingCrds(_)) => {}
-            Err(error) => return Err(error),
+        match list_one(server, &crds::name(kind), scope::kind_apis(client, kind, &config.scope.namespaces))
+            .await
+        {
+            Err(ClusterError::MissingCrds(names)) => missing.extend(names),
+            listed => listed?,
         }
-        installed.missing.push(name);
     }
-    if installed.missing.len() == kinds::KINDS.len() {
-        return Err(crds::absent(client, server, installed.missing).await);
+    if missing.len() == kinds::KINDS.len() {
+        return Err(crds::absent(client, server, missing).await);
     }
     let namespaces = config.scope.for_secrets(&config.settings.secret_namespaces);
     list_one(server, "secrets", scope::apis(client, &ApiResource::erase::<Secret>(&()), namespaces)).await?;
     let namespaces = Api::<Namespace>::all(client.clone());
-    timed_request(server, "namespaces".to_owned(), namespaces.list_metadata(&one())).await.map(|_| installed)
+    timed_request(server, "namespaces".to_owned(), namespaces.list_metadata(&one())).await.map(|_| missing)
 }
 
 /// Checks that Ingresses, IngressClasses and Services can be listed.
@@ -184,7 +167,7 @@ mod tests {
     use harness::world::{Options, World};
 
     use super::*;
-    use crate::cluster::optional::tests::unscoped;
+    use crate::tests::unscoped;
 
     /// Returns the error message and the suggested fix for a status code.
     fn said(code: u16) -> (String, String) {
@@ -194,14 +177,14 @@ mod tests {
     }
 
     /// Runs the preflight check against a cluster that lacks the CRDs of these kinds.
-    fn checked(without: &[&Kind]) -> Result<Vec<String>, ClusterError> {
+    fn checked(without: &[&kinds::Kind]) -> Result<Vec<String>, ClusterError> {
         let looked = simulate(async {
             let world = World::new(Options { empty: true, ..Options::default() }).unwrap();
             for kind in without {
                 let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
                 world.kubernetes.delete("CustomResourceDefinition", None, &name).unwrap();
             }
-            check(&world.ways().0, "http://x", &unscoped()).await.map(|installed| installed.missing)
+            check(&world.ways().0, "http://x", &unscoped()).await
         });
         looked.unwrap()
     }

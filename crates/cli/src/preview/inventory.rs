@@ -14,16 +14,8 @@ use plan::MemberId;
 use serde_json::{Value, json};
 
 use crate::cluster::list::{self, list};
-use crate::cluster::{ClusterError, OutdatedCrd, crds, optional, timed_request};
+use crate::cluster::{ClusterError, OutdatedCrd, crds, timed_request};
 use crate::output::progress::ProgressHandle;
-
-/// An optional kind that could not be listed.
-pub(crate) struct Unlisted {
-    pub(crate) kind: &'static Kind,
-    /// Whether its CRD is installed, so that it may have objects.
-    pub(crate) is_installed: bool,
-    error: ClusterError,
-}
 
 /// A snapshot of a cluster.
 pub(crate) struct Inventory {
@@ -31,8 +23,8 @@ pub(crate) struct Inventory {
     pub(crate) server: String,
     /// All kflare resources, including the annotations that kubectl stores on them.
     pub(crate) objects: BTreeMap<MemberId, Object>,
-    /// The optional kinds that are missing from `objects`. So are the kinds that reference them.
-    pub(crate) unlisted: Vec<Unlisted>,
+    /// The kinds whose CRD is not installed, so that they have no objects.
+    missing: Vec<&'static Kind>,
     /// Installed CRDs that lack parts of this version's schema.
     pub(crate) older: Vec<OutdatedCrd>,
     /// The reason why `older` may be incomplete.
@@ -46,7 +38,7 @@ pub(crate) struct Inventory {
 }
 
 impl Inventory {
-    /// Reads the snapshot. The CRDs of the core kinds must be installed.
+    /// Reads the snapshot. Some of kflare's CRDs must be installed.
     ///
     /// # Errors
     /// Returns a [`ClusterError`] that names the missing CRD or permission, or the failed request.
@@ -76,29 +68,11 @@ impl Inventory {
         handle: &ProgressHandle,
         may_lack: bool,
     ) -> Result<Self, ClusterError> {
-        let (mut objects, mut missing, mut unlisted) = (BTreeMap::new(), Vec::new(), Vec::new());
-        for kind in kinds::KINDS {
-            let name = optional::crd_name(kind);
-            let found = match list::resources(&client, &server, kind, watched).await {
-                Ok(Some(found)) => found,
-                Ok(None) if optional::is_core(kind.name) => {
-                    missing.push(name);
-                    continue;
-                }
-                Ok(None) => {
-                    let error = ClusterError::MissingCrds(vec![name]);
-                    unlisted.push(Unlisted { kind, is_installed: false, error });
-                    continue;
-                }
-                Err(error @ ClusterError::ReadOnlyForbidden { .. }) if !optional::is_core(kind.name) => {
-                    unlisted.push(Unlisted { kind, is_installed: true, error });
-                    continue;
-                }
-                Err(ClusterError::MissingCrds(names)) => {
-                    missing.extend(names);
-                    continue;
-                }
-                Err(error) => return Err(error),
+        let (mut objects, mut missing) = (BTreeMap::new(), Vec::new());
+        for kind in kinds::KINDS.iter().copied() {
+            let Some(found) = list::resources(&client, &server, kind, watched).await? else {
+                missing.push(kind);
+                continue;
             };
             for object in found {
                 let key = Resource::from(object.clone()).key();
@@ -106,17 +80,13 @@ impl Inventory {
             }
             handle.set_message(|| format!("reading the cluster: {} objects", objects.len()));
         }
-        if !missing.is_empty() {
-            match crds::absent(&client, &server, missing).await {
-                // Treat the CRDs as not installed only if the DNSRecord CRD is missing too. Otherwise a missing kind is
-                // more likely to be unavailable than to have no objects.
-                ClusterError::MissingCrds(names)
-                    if may_lack && names.iter().any(|name| name.starts_with("dnsrecords.")) => {}
+        if missing.len() == kinds::KINDS.len() {
+            match crds::absent(&client, &server, missing.iter().map(|kind| crds::name(kind)).collect()).await
+            {
+                ClusterError::MissingCrds(_) if may_lack => {}
                 error => return Err(error),
             }
         }
-        // Their references would wrongly appear to be missing.
-        objects.retain(|member, _| !unlisted.iter().any(|it| optional::needs(member.kind, it.kind)));
         let (older, error) = crds::compared(&client, &server).await;
         // A cluster without the CRDs answers 404.
         let uncompared = error.filter(|error| !matches!(error, ClusterError::MissingCrds(_)));
@@ -135,19 +105,17 @@ impl Inventory {
             (namespace.metadata.name.unwrap_or_default(), labels)
         };
         let namespaces = namespaces.into_iter().map(named).collect();
-        Ok(Self { client, server, objects, unlisted, older, uncompared, namespaces, bases, terminating })
+        Ok(Self { client, server, objects, missing, older, uncompared, namespaces, bases, terminating })
     }
 
-    /// Checks that everything needed to plan resources of these kinds was listed.
+    /// Checks that the CRDs of these kinds are installed.
     ///
     /// # Errors
-    /// Returns the [`ClusterError`] of the first list that is needed and failed.
-    pub(crate) fn covering(mut self, kinds: &BTreeSet<&str>) -> Result<Self, ClusterError> {
-        let is_needed = |it: &Unlisted| kinds.iter().any(|kind| optional::needs(kind, it.kind));
-        match self.unlisted.iter().position(is_needed) {
-            Some(at) => Err(self.unlisted.swap_remove(at).error),
-            None => Ok(self),
-        }
+    /// Returns a [`ClusterError`] that names those that are not.
+    pub(crate) fn covering(self, kinds: &BTreeSet<&str>) -> Result<Self, ClusterError> {
+        let needed = self.missing.iter().filter(|kind| kinds.contains(kind.name));
+        let names = Vec::from_iter(needed.map(|kind| crds::name(kind)));
+        if names.is_empty() { Ok(self) } else { Err(ClusterError::MissingCrds(names)) }
     }
 
     /// Reads a Secret or ConfigMap, or returns `None` if it does not exist.

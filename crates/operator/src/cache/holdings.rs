@@ -76,7 +76,7 @@ impl Cache {
         Holdings {
             recorded,
             targets,
-            unsettled: (self.is_synced() && self.unlisted.is_empty()).then_some(unsettled),
+            unsettled: self.is_synced().then_some(unsettled),
             ..Holdings::default()
         }
     }

@@ -95,8 +95,6 @@ struct Store {
 /// The cached objects of all kflare kinds, and the metadata of Secrets, ConfigMaps and Namespaces.
 #[derive(Debug, Default)]
 pub struct Cache {
-    /// Installed kinds that may not be listed, so that their objects are unknown.
-    pub(crate) unlisted: Vec<&'static Kind>,
     /// The part of the cluster that is cached.
     pub scope: Scope,
     /// The objects and addresses that DNSPublishers and DNSRecords use.
@@ -405,7 +403,7 @@ impl Cache {
         while let Some(kind) = above.pop() {
             if looked_at.insert(kind) {
                 let needed = self.stores.get(kind).into_iter().flat_map(|store| store.kind.needed_kinds());
-                // With the CRDs of an earlier release, a kind may refer to one that is turned off.
+                // Tests leave out the kinds that they do not need.
                 above.extend(needed.filter(|it| self.stores.contains_key(it)));
             }
         }

@@ -8,7 +8,7 @@ mod certificate;
 mod https;
 
 use std::net::{Ipv6Addr, SocketAddr};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use axum::Router;
 use axum::extract::State;
@@ -70,11 +70,13 @@ pub async fn listen(address: &str) -> Result<Option<TcpListener>, ListenError> {
 
 /// Returns the router for `/healthz` and `/readyz`. Neither waits for the state's lock. Serve it on a thread that runs no
 /// task that does.
-pub fn probes(shared: Arc<Shared>) -> Router {
+/// Until the operator has started, it is alive but not ready.
+pub fn probes(shared: Arc<OnceLock<Arc<Shared>>>) -> Router {
     Router::new().route("/healthz", get(alive)).route("/readyz", get(ready)).with_state(shared)
 }
 
-async fn alive(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) {
+async fn alive(State(started): State<Arc<OnceLock<Arc<Shared>>>>) -> (StatusCode, &'static str) {
+    let Some(shared) = started.get() else { return (StatusCode::OK, "ok") };
     let problem = if shared.watchdog().is_stuck() {
         "reconciling has stopped: one task has blocked all others for minutes, which is a bug"
     } else if !shared.is_alive() {
@@ -85,7 +87,10 @@ async fn alive(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) 
     (StatusCode::INTERNAL_SERVER_ERROR, problem)
 }
 
-async fn ready(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) {
+async fn ready(State(started): State<Arc<OnceLock<Arc<Shared>>>>) -> (StatusCode, &'static str) {
+    let Some(shared) = started.get() else {
+        return (StatusCode::SERVICE_UNAVAILABLE, "the preflight checks have not passed; the log says why");
+    };
     // A replica that is waiting for the Lease also counts as ready. Otherwise a rolling update would never finish.
     if shared.is_ready() {
         (StatusCode::OK, "ok")

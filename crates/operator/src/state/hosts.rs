@@ -141,10 +141,8 @@ impl State {
 
     /// The same without waiting for the watches, which a dry run does not have.
     pub(crate) fn declared_so_far(&self) -> Declared {
-        let unread = self.cache.unlisted.iter().map(|kind| kind.name).collect();
         Declared {
             surroundings: Surroundings {
-                unread,
                 has_frozen_account: self.cache.has_frozen_account(),
                 ..Surroundings::default()
             },

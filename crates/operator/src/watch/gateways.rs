@@ -70,7 +70,7 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
     let watches: Vec<_> = kinds
         .map(|of| watch_routing(client.clone(), of, Arc::clone(&shared), timings.clone(), *seed))
         .collect();
-    // The roles of earlier releases may lack GRPCRoutes, and so may the CRDs. Routing does not need them.
+    // The installed Gateway API may lack GRPCRoutes. Routing does not need them.
     let grpc_routes = async {
         if may_list(&client, GRPC_ROUTE, &config.scope.namespaces).await.is_ok() {
             Box::pin(watch_grpc_routes(client.clone(), Arc::clone(&shared), timings.clone(), *seed)).await;

@@ -42,7 +42,7 @@ pub(crate) fn set_condition(list: &mut Vec<Value>, name: &str, condition: Option
     }
 }
 
-/// Builds the condition `Finding`. It is a condition because the CRDs of earlier releases would drop a new status field.
+/// Builds the condition `Finding`.
 pub(crate) fn finding_condition(old: &Resource, remark: Remark, message: &str, now: Timestamp) -> Value {
     json!({
         "type": names::FINDING_CONDITION,

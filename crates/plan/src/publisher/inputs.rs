@@ -19,7 +19,6 @@ use super::source::Source;
 use super::sources::{Namespaces, Sources, uses};
 use super::{tenants, unmatched};
 use crate::dns::namespaces::HostHolders;
-use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
 use crate::dns::{Publishers, list_publishers};
 use crate::model::former_holders::Leaving;
@@ -78,8 +77,6 @@ pub(super) struct Inputs {
     pub(super) scope: WatchScope,
     /// Whether `--host-ownership` gives each host to one namespace.
     pub(super) has_tenants: bool,
-    /// Whether the status has `publishedRecords`.
-    pub(super) has_stored_records: bool,
     pub(super) is_observed: bool,
     pub(super) is_preview: bool,
     pub(super) now: Moment,
@@ -136,7 +133,6 @@ impl Inputs {
             host_digests: host_digests(&sources, &holders),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
-            has_stored_records: !object.status[STATUS_FIELD].is_null(),
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
             publishers: Publishers::new(publishers).without_owner(&settings.spec.registry.owner),

@@ -29,8 +29,6 @@ pub struct Memory {
     /// The publisher's records by zone ID, once they have been read from its status. A zone that the spec leaves out keeps
     /// them, because that may be a typo.
     pub(super) published: Option<BTreeMap<String, PublishedRecords>>,
-    /// The digest of the last value for the status, and how often it was written without arriving there.
-    pub(super) unstored: (u64, u8),
     /// When the reconcile is due that only some zones need.
     pub(super) recheck: Option<Moment>,
     /// The published Warnings that still apply, by their object and their digest.

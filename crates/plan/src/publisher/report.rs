@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kinds::Reason;
-use serde_json::Value;
 
 use super::config_maps::CONFIG_MAP;
 use super::memory::{Memory, digest};
@@ -14,7 +13,7 @@ use super::source::Source;
 use super::{hosts, unmatched};
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::{Zone, zone_of};
-use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
+use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::finding::{Finding, Scope};
 use crate::model::published::{FilterState, Problem, Published, takes_host_down};
 use crate::model::{Event, Hold, MemberId, listed};
@@ -65,7 +64,7 @@ impl Publication {
         let mut published = Published {
             hosts: failure.is_none().then(|| memory.zones.values().map(|zone| zone.published).sum()),
             hold: failure.or_else(|| self.hold(memory, &problems)),
-            records: self.records_for_status(memory),
+            records: memory.published.as_ref().map(PublishedRecords::to_status),
             recheck,
             filters,
             problems,
@@ -140,19 +139,6 @@ impl Publication {
                 || asked.contains(&subject) && !has_records && takes_host_down(problem.reason);
         }
         problems.sort_by_key(|problem| !problem.is_down);
-    }
-
-    /// Returns the value of `status.publishedRecords`, unless the API server keeps dropping it, as it does with an older CRD.
-    fn records_for_status(&self, memory: &mut Memory) -> Option<Value> {
-        let records = PublishedRecords::to_status(memory.published.as_ref()?);
-        if self.inputs.has_stored_records || records.is_null() {
-            memory.unstored = (0, 0);
-            return Some(records);
-        }
-        let (value, (last_value, writes)) = (digest(&records.to_string()), memory.unstored);
-        let writes = if value == last_value { writes.saturating_add(1) } else { 1 };
-        memory.unstored = (value, writes);
-        if writes > UNSTORED_WRITES_MAX { None } else { Some(records) }
     }
 
     fn filter_state(&self, memory: &Memory) -> FilterState {

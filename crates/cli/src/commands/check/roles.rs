@@ -12,11 +12,12 @@ use kube::Api;
 use kube::api::PostParams;
 use plan::model::message::listed;
 use plan::publisher::sources;
+use plan::routing::model::account_kind;
 use plan::routing::source::RouteSource;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};
-use crate::cluster::{ClusterError, Installation, optional, timed_request};
+use crate::cluster::{ClusterError, Installation, crds, timed_request};
 use crate::flags::controllers::Controller;
 
 /// Enough to finish a few hundred reviews in seconds on a distant cluster.
@@ -65,7 +66,7 @@ impl Check {
         );
     }
 
-    /// Only there does the operator create applications, so the roles of an earlier release suffice elsewhere.
+    /// Only there does the operator create applications.
     fn namespaces_with_logins(&self) -> BTreeSet<String> {
         let objects = self.snapshot.objects.iter();
         let with_login = objects.filter(|((kind, _), object)| match RouteSource::of(kind) {
@@ -153,7 +154,7 @@ fn needed(
     for kind in installed {
         let place = if kind.scope == Scope::Cluster { cluster } else { watched };
         add(names::GROUP, kind.plural, "", "list", place);
-        if optional::is_core(kind.name) || resources.keys().any(|(name, _)| *name == kind.name) {
+        if kind.name == account_kind() || resources.keys().any(|(name, _)| *name == kind.name) {
             let verbs = if kind.lifecycle == Lifecycle::Publishing { "watch" } else { "watch patch" };
             add(names::GROUP, kind.plural, "", verbs, place);
             add(names::GROUP, &format!("{}/status", kind.plural), "", "patch", place);
@@ -163,7 +164,7 @@ fn needed(
         add("", "secrets", "", "get list watch create patch", secrets);
         add("", "configmaps", "", "get list watch", watched);
         add("", "namespaces", "", "list watch", cluster);
-        let crd = optional::crd_name(kinds::KINDS[0]);
+        let crd = crds::name(kinds::KINDS[0]);
         add("apiextensions.k8s.io", "customresourcedefinitions", &crd, "get", cluster);
         if controllers.contains(&Controller::Ingress) {
             add(names::GROUP, "accessapplications", "", unless_observing("create delete"), logins);

@@ -7,7 +7,7 @@ use plan::model::message::listed;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};
-use crate::cluster::{ClusterError, Snapshot, UPGRADE, crds, leader, optional, timed_request};
+use crate::cluster::{ClusterError, Snapshot, UPGRADE, crds, leader, timed_request};
 use crate::flags::controllers::Controller;
 
 /// The oldest minor version of Kubernetes that kflare is tested with, as in the chart's `kubeVersion`.
@@ -53,8 +53,7 @@ impl Check {
             report.add(Verdict::Failed, "Resources", format!("not checked: {problem}"));
         }
         let (outdated, error) = crds::compared(&self.client, &self.server).await;
-        let mut gaps =
-            Vec::from_iter(missing.iter().map(|kind| format!("{} is missing", optional::crd_name(kind))));
+        let mut gaps = Vec::from_iter(missing.iter().map(|kind| format!("{} is missing", crds::name(kind))));
         gaps.extend(outdated.iter().map(ToString::to_string));
         if missing.len() == kinds::KINDS.len() && controllers.is_empty() {
             report.add(Verdict::Warning, "CRDs", "none is installed, so kflare can only serve Ingresses");
@@ -74,11 +73,7 @@ impl Check {
         } else if gaps.is_empty() {
             report.add(Verdict::Passed, "CRDs", "installed and up to date");
         } else {
-            // The operator turns off the kinds that are not installed, and serves the others without their newer fields.
-            let is_usable = !outdated.iter().any(crds::OutdatedCrd::is_fatal)
-                && !missing.iter().any(|kind| optional::is_core(kind.name));
-            let verdict = if is_usable { Verdict::Warning } else { Verdict::Failed };
-            report.add(verdict, "CRDs", format!("{}; {UPGRADE}", listed(&gaps)));
+            report.add(Verdict::Failed, "CRDs", format!("{}; {UPGRADE}", listed(&gaps)));
         }
         (resources, installed)
     }

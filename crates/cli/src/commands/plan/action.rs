@@ -6,7 +6,6 @@ use plan::model::{Act, FieldDiff, Part, Request, Write};
 use serde_json::Value;
 
 use super::overlay::Overlay;
-use crate::cluster::optional::is_core;
 
 /// A change planned for one resource.
 #[derive(Clone, Debug, PartialEq)]
@@ -87,7 +86,11 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         Write::Update(..) | Write::Move(_) => {
             // Scripts may rely on the separate change that sets a new zone's plan.
             let known = actions.iter_mut().find_map(|deed| match deed {
-                Action::Create(_, known) if !is_core(part.member.kind) => Some(known),
+                Action::Create(_, known)
+                    if kinds::kind(part.member.kind).is_some_and(|kind| !kind.original_reasons) =>
+                {
+                    Some(known)
+                }
                 Action::Change(known) => Some(known),
                 _ => None,
             });

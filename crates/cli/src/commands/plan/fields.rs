@@ -7,7 +7,6 @@ use plan::audit::{Action, ChangeRecord};
 use serde_json::Value;
 
 use super::difference::{self, value};
-use crate::cluster::optional::is_core;
 use crate::output::terminal::harmless;
 
 /// The field of an upload whose difference holds only the entries that differ, like that of a separate set.
@@ -18,7 +17,7 @@ pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> 
     let mut lines = Vec::new();
     let (whole, mut body) = (body, body.clone());
     // The output for the kinds of the first release keeps the names of Cloudflare's API.
-    for field in kind.filter(|kind| !is_core(kind.name)).map_or(&[][..], |kind| kind.fields) {
+    for field in kind.filter(|kind| !kind.original_reasons).map_or(&[][..], |kind| kind.fields) {
         let top = field.wire.split('/').nth(1).unwrap_or_default();
         // A reference is sent as the plain name, which has its own field.
         let is_repeated = kind.and_then(Kind::named_reference).is_some_and(|it| it.field == field.name);

@@ -10,7 +10,6 @@ use plan::{MemberId, RouteKey};
 
 use super::finding::{Blocker, Findings};
 use crate::manifest::{Manifest, validation};
-use crate::preview::inventory::Unlisted;
 use crate::preview::routing_objects::{Overlaid, all_routes, kind_of};
 
 /// The start of the controller names that kflare's own files and guides use.
@@ -29,13 +28,6 @@ pub(super) fn unrendered(manifests: &[Manifest]) -> Option<String> {
     };
     let (location, hint) = manifests.iter().filter(is_on_the_way).find_map(Manifest::unrendered)?;
     Some(format!("{}: {hint}", location.short()))
-}
-
-/// The gap for the kinds on the way of a host that the user may not list.
-pub(super) fn unlisted(unlisted: &[Unlisted]) -> Option<String> {
-    let hidden = unlisted.iter().filter(|hidden| hidden.is_installed && is_read(hidden.kind));
-    let names = Vec::from_iter(hidden.map(|hidden| hidden.kind.name.to_owned()));
-    (!names.is_empty()).then(|| format!("it may not list {}", listed(&names)))
 }
 
 /// The gap for the first edited resource whose present state the `baseline` could not read, although the plan shows no error.

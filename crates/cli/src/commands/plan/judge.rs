@@ -46,7 +46,7 @@ impl Planner<'_> {
             compared = Some(Box::pin(self.compare(&question, &run, &mut findings)).await?);
         }
         findings.touches_hosts = is_affected && compared.is_none() || touches_hosts(&findings, &run);
-        self.add_gaps(&question, &run, &mut findings);
+        Self::add_gaps(&run, &mut findings);
         if is_affected {
             findings.visitors = Box::pin(self.visitors(run, compared.as_ref(), &findings)).await?;
         }
@@ -124,11 +124,8 @@ impl Planner<'_> {
         Ok(Compared { ended, is_doubtful: attribution::may_repair(findings, &baseline) })
     }
 
-    fn add_gaps(&self, question: &PlanRequest<'_>, run: &DryRun, findings: &mut Findings) {
+    fn add_gaps(run: &DryRun, findings: &mut Findings) {
         findings.gaps.extend_from_slice(&run.overlay.gaps);
-        if findings.touches_hosts || question.prune.is_some() {
-            findings.gaps.extend(self.inventory.and_then(|inventory| gaps::unlisted(&inventory.unlisted)));
-        }
         if findings.touches_hosts {
             findings
                 .gaps

@@ -188,8 +188,8 @@ async fn planned_with(
     Ok(findings)
 }
 
-/// Reads the cluster. The CRDs of the core kinds and of the manifests' kinds must be installed, unless the manifests
-/// have none of kflare's kinds and there are Ingresses or Gateways to plan.
+/// Reads the cluster. The CRDs of the manifests' kinds must be installed. A cluster without any of kflare's CRDs is accepted if
+/// there are Ingresses or Gateways to plan.
 async fn inventory(
     manifests: &[Manifest],
     client: kube::Client,

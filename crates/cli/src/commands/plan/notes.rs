@@ -6,7 +6,6 @@ use kinds::{Kind, Resource, names};
 use plan::MemberId;
 
 use crate::manifest::{Location, Manifest, apply, validation};
-use crate::preview::inventory::Unlisted;
 use crate::preview::routing_objects::kind_of;
 
 /// The note for a resource that several manifests define.
@@ -84,18 +83,6 @@ fn current_failure(kind: &Kind, before: &Resource, after: &Resource) -> Option<S
     let condition = before.condition().filter(|_| is_unchanged && is_failing)?;
     let (reason, message) = (condition["reason"].as_str()?, condition["message"].as_str()?);
     Some(format!("currently fails with {reason}, and may fail again: {}", message.trim_end_matches('.')))
-}
-
-/// The note for installed kinds that the user may not list, if there are any.
-pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
-    let names: Vec<&str> = unlisted.iter().filter(|it| it.is_installed).map(|it| it.kind.name).collect();
-    (!names.is_empty()).then(|| {
-        format!(
-            "no permission to list {}, so the plan leaves out those resources, and cannot show a deletion that waits \
-             for them; apply deploy/rbac/view.yaml of this version",
-            names.join(", ")
-        )
-    })
 }
 
 /// The warning that a load balancer or an application outside the manifests would get, such as that anybody can log in.

@@ -7,6 +7,7 @@ mod config;
 mod preflight;
 
 use std::process::ExitCode;
+use std::sync::{Arc, OnceLock};
 
 use anyhow::{Context, anyhow};
 use operator::config::ElectionThread;
@@ -63,19 +64,6 @@ async fn run(arguments: &RunArguments, control: &Handle) -> anyhow::Result<ExitC
         tracing::warn!("{notice}");
     }
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
-    loop {
-        if let Some(code) = operate(arguments, control, &mut ends).await? {
-            return Ok(code);
-        }
-    }
-}
-
-/// Runs the operator. Returns `None` if it stopped in order to start again with more kinds.
-async fn operate(
-    arguments: &RunArguments,
-    control: &Handle,
-    ends: &mut ShutdownSignals,
-) -> anyhow::Result<Option<ExitCode>> {
     let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
     let metrics = MetricsEndpoint::open(&arguments.metrics).await?;
     let address = arguments.health_probe_bind_address.clone();
@@ -87,11 +75,18 @@ async fn operate(
     let mut config = config(arguments, &namespace)?;
     config.election_thread = Some(election_thread(arguments, control).await?);
     tracing::info!(server = %terminal::harmless(&server), "running preflight checks");
+    // The probes answer during the checks, so that a Pod that waits for its CRDs is not restarted.
+    let (end, ended) = watch::channel(false);
+    let (mut endpoints, started) = (JoinSet::new(), Arc::new(OnceLock::new()));
+    if let Some(listener) = probes {
+        let serving = health::serve(listener, health::probes(Arc::clone(&started)), until(&ended));
+        endpoints.spawn_on(log_failure(serving), control);
+    }
     tokio::select! {
-        looked = preflight::check(&client, &server, &namespace, &mut config) => looked?,
+        looked = preflight::check(&client, &server, &namespace, &config) => looked?,
         signal = ends.next() => {
             tracing::info!(signal, "stopped during preflight checks");
-            return Ok(Some(ExitCode::SUCCESS));
+            return Ok(ExitCode::SUCCESS);
         }
     }
     tracing::info!(
@@ -105,15 +100,10 @@ async fn operate(
         selector = (!config.scope.selector.is_null()).then(|| config.scope.selector.to_string()),
         "starting"
     );
-    let operator = Operator::start(client.clone(), cloudflare, config.clone());
-    let (end, ended) = watch::channel(false);
-    let mut endpoints = JoinSet::new();
+    let operator = Operator::start(client.clone(), cloudflare, config);
+    started.get_or_init(|| operator.shared());
     if let Some(metrics) = metrics {
         endpoints.spawn(log_failure(metrics.serve(operator.shared(), client.clone(), until(&ended))));
-    }
-    if let Some(listener) = probes {
-        let serving = health::serve(listener, health::probes(operator.shared()), until(&ended));
-        endpoints.spawn_on(log_failure(serving), control);
     }
     tokio::select! {
         () = operator.lost() => Err(anyhow!(
@@ -122,19 +112,9 @@ async fn operate(
         )),
         signal = ends.next() => {
             tracing::info!(signal, "shutting down gracefully; a second signal stops kflare immediately");
-            let code = shut_down(operator, ends).await;
+            let code = shut_down(operator, &mut ends).await;
             // Keep answering probes until shutdown completes, so that a slow drain does not look like a hang.
             end.send_replace(true);
-            Ok(Some(code))
-        }
-        () = preflight::kind_added(&client, &server, &config) => {
-            tracing::info!("a missing CRD was installed; restarting to reconcile its kind");
-            let code = tokio::select! {
-                () = operator.shutdown() => None,
-                _ = ends.next() => Some(ExitCode::SUCCESS),
-            };
-            // Frees the ports for the next start.
-            endpoints.shutdown().await;
             Ok(code)
         }
     }
@@ -197,7 +177,6 @@ async fn log_failure(serving: impl Future<Output = std::io::Result<()>>) {
 mod tests {
     mod defaults;
 
-    use std::sync::Arc;
     use std::sync::atomic::{AtomicBool, Ordering};
 
     use clap::Parser;

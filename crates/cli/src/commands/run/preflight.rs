@@ -1,35 +1,27 @@
-//! Checks the cluster before the operator starts, and watches for CRDs that were missing then.
+//! Checks the cluster before the operator starts, and waits while its CRDs or roles are outdated.
 
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Namespace;
-use kinds::Kind;
 use kube::api::{ApiResource, GroupVersionKind, ListParams};
 use kube::{Api, Client};
 use operator::Config;
 use operator::cache::object::Object;
-use operator::watch::missing_crd::is_absent_from_discovery;
 
-use crate::cluster::{self, ClusterError, Installed, OutdatedCrd, UPGRADE, optional};
+use crate::cluster::{self, ClusterError, UPGRADE, crds};
 
-/// The interval between checks for a missing CRD. An upgrade may install it just after the new Pod starts.
-const CRD_POLL_INTERVAL: Duration = Duration::from_secs(10);
+/// The interval between checks while the operator waits. An upgrade may apply a CRD just after the new Pod starts.
+const POLL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Runs the preflight checks for the enabled controllers. Problems that do not prevent a start are logged as warnings.
-/// Removes the kinds that are not installed from `config`.
 pub(super) async fn check(
     client: &Client,
     server: &str,
     namespace: &str,
-    config: &mut Config,
+    config: &Config,
 ) -> Result<(), ClusterError> {
     if !config.kinds.is_empty() {
-        // The operator borrows the list for as long as it runs. It is leaked once, and again only if a CRD is added.
-        let installed = check_crds(client, server, config).await?;
-        (config.kinds, config.unlisted) = (installed.kinds.leak(), installed.forbidden);
-        if !config.settings.skips_deletion_guards {
-            warn_unless_crds_are_readable(client, server).await;
-        }
+        wait_for_crds_and_roles(client, server, config).await?;
     }
     if config.routing.is_some() {
         cluster::check_ingresses(client, server, config).await?;
@@ -50,134 +42,81 @@ pub(super) async fn check(
     cluster::check_namespace(client, server, namespace).await
 }
 
-async fn check_crds(client: &Client, server: &str, config: &Config) -> Result<Installed, ClusterError> {
-    let (installed, outdated) = usable(client, server, cluster::check(client, server, config).await?).await?;
-    let Installed { missing, forbidden, kinds } = &installed;
-    let is_off = |name: &&str| kinds.iter().all(|kind| kind.name != *name);
-    let off = kinds::KINDS.iter().map(|kind| kind.name).filter(is_off).collect::<Vec<_>>().join(", ");
-    if !forbidden.is_empty() {
-        tracing::warn!(
-            forbidden = forbidden.iter().map(|kind| kind.plural).collect::<Vec<_>>().join(", "),
-            off,
-            "some kinds may not be listed or have an outdated CRD, so they are not reconciled, and deletions of their \
-             parents wait; {UPGRADE}"
-        );
+async fn wait_for_crds_and_roles(client: &Client, server: &str, config: &Config) -> Result<(), ClusterError> {
+    loop {
+        match check_crds_and_roles(client, server, config).await {
+            Err(error @ (ClusterError::OutdatedCrds(_) | ClusterError::Forbidden { .. })) => {
+                tracing::error!("waiting, and reconciling nothing: {error}; {UPGRADE}");
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
+            result => return result,
+        }
+    }
+}
+
+async fn check_crds_and_roles(client: &Client, server: &str, config: &Config) -> Result<(), ClusterError> {
+    let missing = cluster::check(client, server, config).await?;
+    let outdated = crds::outdated(client, server).await;
+    if !outdated.is_empty() {
+        return Err(ClusterError::OutdatedCrds(outdated));
+    }
+    if !config.settings.skips_deletion_guards {
+        // One rule grants `get` on all of kflare's CRDs, so one read tests it.
+        let kind = GroupVersionKind::gvk("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
+        let api: Api<Object> = Api::all_with(client.clone(), &ApiResource::from_gvk(&kind));
+        let name = crds::name(kinds::KINDS[0]);
+        cluster::timed_request(server, format!("the CRD {name}"), api.get_metadata_opt(&name)).await?;
     }
     if !missing.is_empty() {
         tracing::warn!(
             missing = missing.join(", "),
-            off,
-            "some CRDs are missing, so their kinds are not reconciled; unless you are uninstalling kflare, {UPGRADE}"
+            "some CRDs are missing, so their kinds count as having no resources; unless you are uninstalling kflare, {UPGRADE}"
         );
     }
-    for gap in outdated {
-        tracing::warn!(
-            older = %gap,
-            "a CRD is older than this version of kflare, so the fields that it lacks cannot be set; {UPGRADE}"
-        );
-    }
-    Ok(installed)
-}
-
-/// One rule grants `get` on all of kflare's CRDs, so one read tests it.
-async fn warn_unless_crds_are_readable(client: &Client, server: &str) {
-    let kind = GroupVersionKind::gvk("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
-    let api: Api<Object> = Api::all_with(client.clone(), &ApiResource::from_gvk(&kind));
-    let name = optional::crd_name(kinds::KINDS[0]);
-    if let Err(ClusterError::Forbidden { .. }) =
-        cluster::timed_request(server, name.clone(), api.get_metadata(&name)).await
-    {
-        tracing::warn!(
-            "kflare may not get its CRDs, so deleting a CRD deletes its objects in Cloudflare; {UPGRADE}"
-        );
-    }
-}
-
-/// Leaves out the optional kinds whose CRD cannot store their status. Like those that may not be listed, they may have
-/// resources.
-async fn usable(
-    client: &Client,
-    server: &str,
-    mut installed: Installed,
-) -> Result<(Installed, Vec<OutdatedCrd>), ClusterError> {
-    let outdated = cluster::crds::outdated(client, server).await;
-    for kind in kinds::KINDS.iter().filter(|kind| outdated.iter().any(|it| it.is_fatal() && it.is_of(kind))) {
-        if optional::is_core(kind.name) {
-            return Err(ClusterError::OutdatedCrds(outdated.clone()));
-        }
-        installed.kinds.retain(|other| !optional::needs(other.name, kind));
-        installed.forbidden.push(kind);
-    }
-    Ok((installed, outdated))
-}
-
-/// Completes when a kind that was left out at the start can be reconciled.
-pub(super) async fn kind_added(client: &Client, server: &str, config: &Config) {
-    let running = config.kinds;
-    let is_left_out = |kind: &&&Kind| running.iter().all(|other| other.name != kind.name);
-    let left_out: Vec<_> = kinds::KINDS.iter().filter(is_left_out).collect();
-    if running.is_empty() || left_out.is_empty() {
-        return std::future::pending().await;
-    }
-    loop {
-        tokio::time::sleep(CRD_POLL_INTERVAL).await;
-        // Discovery comes first, because denied lists would fill the cluster's audit log.
-        let absences = left_out.iter().map(|kind| is_absent_from_discovery(client, kind));
-        let absences = tokio::time::timeout(CRD_POLL_INTERVAL, futures::future::join_all(absences)).await;
-        if !absences.is_ok_and(|absences| absences.contains(&false)) {
-            continue;
-        }
-        if let Ok(installed) = cluster::check(client, server, config).await
-            && installed.kinds.len() > running.len()
-            && usable(client, server, installed).await.is_ok_and(|(it, _)| it.kinds.len() > running.len())
-        {
-            return;
-        }
-    }
+    Ok(())
 }
 
 #[cfg(test)]
 mod tests {
+    use std::pin::pin;
+
     use harness::scenario::simulate;
     use harness::world::{Options, World};
+    use serde_json::Value;
     use tokio::time::timeout;
 
     use super::*;
-    use crate::cluster::optional::tests::{denying_optional_kinds, uninstall_optional_kinds, unscoped};
+    use crate::tests::{denying, unscoped};
 
     #[test]
-    fn a_crd_that_cannot_store_its_status_turns_off_only_its_kind() {
+    fn the_operator_waits_for_an_outdated_crd_but_not_for_a_missing_one() {
         simulate(async {
             let world = World::new(Options::default()).unwrap();
-            let crds = kinds::CRDS.iter().map(|crd| serde_json::from_str::<serde_json::Value>(crd).unwrap());
-            let mut old: Vec<_> = crds.filter(|crd| crd["spec"]["names"]["kind"] == "CacheRule").collect();
-            old[0]["spec"]["versions"][0]["subresources"] = serde_json::json!({});
-            world.kubernetes.delete("CustomResourceDefinition", None, "cacherules.kflare.dev").unwrap();
-            world.kubernetes.install_crds(&old).unwrap();
-            let (client, mut config) = (world.ways().0, unscoped());
-            check(&client, "http://x", "default", &mut config).await.unwrap();
-            assert_eq!((config.kinds.len(), config.unlisted[0].name), (kinds::KINDS.len() - 1, "CacheRule"));
-            assert!(timeout(CRD_POLL_INTERVAL * 2, kind_added(&client, "http://x", &config)).await.is_err());
+            let mut old: Value = serde_json::from_str(kinds::CRDS.last().unwrap()).unwrap();
+            let name = old["metadata"]["name"].as_str().unwrap().to_owned();
+            old["spec"]["versions"][0]["subresources"] = serde_json::json!({});
+            world.kubernetes.delete("CustomResourceDefinition", None, &name).unwrap();
+            world.kubernetes.install_crds(&[old]).unwrap();
+            let (client, config) = (world.ways().0, unscoped());
+            let mut checking = pin!(check(&client, "http://x", "default", &config));
+            assert!(timeout(POLL_INTERVAL * 3, &mut checking).await.is_err());
+            world.kubernetes.delete("CustomResourceDefinition", None, &name).unwrap();
+            timeout(POLL_INTERVAL * 2, checking).await.unwrap().unwrap();
         })
         .unwrap();
     }
 
     #[test]
-    fn a_crd_that_is_installed_later_is_noticed_once_it_may_be_listed() {
+    fn the_operator_waits_for_an_outdated_role() {
         simulate(async {
-            let world = World::new(Options::default()).unwrap();
-            let (client, denied) = (world.ways().0, denying_optional_kinds(&world));
-            uninstall_optional_kinds(&world);
-            let mut running = unscoped();
-            running.kinds = check_crds(&client, "http://x", &running).await.unwrap().kinds.leak();
-            let is_noticed = async |client| {
-                timeout(CRD_POLL_INTERVAL * 3, kind_added(client, "http://x", &running)).await.is_ok()
-            };
-            assert!(!is_noticed(&client).await);
-            let crds: Vec<_> = kinds::CRDS.iter().map(|crd| serde_json::from_str(crd).unwrap()).collect();
-            world.kubernetes.install_crds(&crds).unwrap();
-            assert!(!is_noticed(&denied).await);
-            assert!(is_noticed(&client).await);
+            let (world, config) = (World::new(Options::default()).unwrap(), unscoped());
+            let without_kind = denying(&world, |path| path.ends_with("/queues"));
+            let without_crds = denying(&world, |path| path.contains("/customresourcedefinitions/"));
+            for client in [without_kind, without_crds] {
+                assert!(
+                    timeout(POLL_INTERVAL * 3, check(&client, "http://x", "default", &config)).await.is_err()
+                );
+            }
         })
         .unwrap();
     }

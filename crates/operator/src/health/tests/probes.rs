@@ -22,7 +22,13 @@ fn shared() -> Arc<Shared> {
 }
 
 async fn liveness(shared: &Arc<Shared>) -> StatusCode {
-    alive(State(Arc::clone(shared))).await.0
+    alive(State(Arc::new(Arc::clone(shared).into()))).await.0
+}
+
+#[tokio::test]
+async fn an_operator_that_waits_for_its_crds_is_alive_but_not_ready() {
+    assert_eq!(alive(State(Arc::default())).await.0, StatusCode::OK);
+    assert_eq!(ready(State(Arc::default())).await.0, StatusCode::SERVICE_UNAVAILABLE);
 }
 
 #[tokio::test(start_paused = true)]
@@ -32,7 +38,7 @@ async fn liveness_fails_while_one_task_has_held_the_state_for_too_long() {
     sleep(STATE_HELD_MAX.saturating_sub(SECOND)).await;
     assert_eq!(liveness(&shared).await, StatusCode::OK);
     // A readiness probe that finds the state locked does not restart the count.
-    assert_eq!(ready(State(Arc::clone(&shared))).await.0, StatusCode::SERVICE_UNAVAILABLE);
+    assert_eq!(ready(State(Arc::new(Arc::clone(&shared).into()))).await.0, StatusCode::SERVICE_UNAVAILABLE);
     sleep(SECOND).await;
     assert_eq!(liveness(&shared).await, StatusCode::INTERNAL_SERVER_ERROR);
     drop(state);

@@ -7,7 +7,6 @@ use plan::decide::guards;
 use plan::{Lookup, Snapshot};
 
 use crate::cache::object::Object;
-use crate::reconcile::send::is_forbidden;
 
 /// Records the deletion timestamp of the members' CRD, if a member needs it. A watch could report it after the members'
 /// own deletion, so the API server is asked.
@@ -18,8 +17,6 @@ pub async fn crd(snapshot: &mut Snapshot, client: &Client) {
     let name = format!("{}.{}", member.kind.plural, names::GROUP);
     snapshot.deletions.crd_deleted = match api.get_metadata(&name).await {
         Ok(crd) => crd.metadata.deletion_timestamp.map_or(Lookup::Missing, |time| Lookup::Found(time.0)),
-        // The roles of earlier releases lack the permission, and must still allow deletions.
-        Err(error) if is_forbidden(&error) => Lookup::Missing,
         Err(kube::Error::Api(status)) => Lookup::Unknown(status.message.clone()),
         Err(_) => Lookup::Unknown("no valid response from the Kubernetes API server".to_owned()),
     };

@@ -268,8 +268,6 @@ impl<'c> CacheView<'c> {
                 member.former_dependents += usize::from(!is_named);
             }
         }
-        let unknown = cache.unlisted.iter().filter(|other| blocking(other).next().is_some());
-        member.dependents.extend(unknown.map(|other| format!("permission to list {}", other.plural)));
     }
 
     /// Finds the successors of the members that are being deleted, and the other resources that ask for their objects.

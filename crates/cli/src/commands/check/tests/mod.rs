@@ -147,7 +147,7 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
             world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
             world.start();
             world.advance(2 * operator::limits::NEW_LEADER_PERIOD).await;
-            assert!(now_fails_with(world, &[]).await.contains("queues.kflare.dev is missing"));
+            now_fails_with(world, &["queues.kflare.dev is missing"]).await;
             world.kubernetes.delete("CustomResourceDefinition", None, "dnsrecords.kflare.dev").unwrap();
             now_fails_with(world, &["dnsrecords.kflare.dev is missing"]).await;
         },

@@ -117,7 +117,6 @@ impl<'c> Layer<'c> {
         layer.overlay.notes.extend(cluster.older.iter().map(note));
         let assumed = |error| format!("the plan assumes that the CRDs are up to date: {error}");
         layer.overlay.notes.extend(cluster.uncompared.iter().map(assumed));
-        layer.overlay.notes.extend(notes::forbidden(&cluster.unlisted));
         for (member, object) in &cluster.objects {
             let Some(kind) = kinds::kind(member.kind) else { continue };
             let resource = Resource::from(object.clone());

@@ -19,7 +19,7 @@ pub(crate) fn options() -> Options {
 }
 
 pub(crate) fn denying_gateways(world: &World) -> kube::Client {
-    cluster::optional::tests::denying(world, |path| path.contains("gateway.networking.k8s.io/v1/"))
+    crate::tests::denying(world, |path| path.contains("gateway.networking.k8s.io/v1/"))
 }
 
 fn object(kind: &str, name: &str, spec: &str) -> String {
@@ -160,8 +160,8 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
             &expect![[r#"
                 + Tunnel default/team  a.yaml:2
                       will be created in Cloudflare
-                        config_src: "cloudflare"
                         name: "default.team"
+                        config_src: "cloudflare"
                         tunnel_secret: "(generated)"
                       will write its credentials to Secret default/team-tunnel-token
 

@@ -11,7 +11,7 @@ fn sample(kind: &kinds::Kind) -> String {
 }
 
 async fn plan_as_job(world: &World, question: Ask<'_>) -> Findings {
-    let client = cluster::optional::tests::denying(world, |path| path.contains("/default/secrets/"));
+    let client = crate::tests::denying(world, |path| path.contains("/default/secrets/"));
     ask_as(client, world, question).await.unwrap()
 }
 

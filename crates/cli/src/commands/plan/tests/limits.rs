@@ -24,11 +24,11 @@ fn a_paused_object_is_shown_as_paused_and_is_in_nobodys_way() {
         expect![[r#"
             | DNSRecord default/still
                   will be created in Cloudflare
-                    content: "192.0.2.1"
                     name: "still.example.com"
-                    proxied: false
-                    ttl: 1
                     type: "A"
+                    content: "192.0.2.1"
+                    ttl: 1
+                    proxied: false
                   paused by annotation kflare.dev/paused, so this takes effect only once you remove it
 
             Plan: 1 to create, 0 to change, 0 to delete, 1 paused.

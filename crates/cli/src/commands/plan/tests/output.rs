@@ -62,25 +62,22 @@ fn a_tree_from_nothing() {
                       will protect Secret kflare-system/cloudflare-token from deletion
                 + Zone default/example-com  a.yaml:21
                       will be created in Cloudflare
-                        account.id: "<ID of CloudflareAccount main>"
                         name: "example.com"
                         type: "full"
+                        account.id: "<ID of CloudflareAccount main>"
                 + DNSRecord default/sip  a.yaml:16
                       will be created in Cloudflare
-                        data.port: 5060
-                        data.priority: 1
-                        data.target: "sip.example.net"
-                        data.weight: 5
                         name: "sip.example.com"
-                        ttl: 1
                         type: "SRV"
+                        data: {"port":5060,"priority":1,"target":"sip.example.net","weight":5}
+                        ttl: 1
                 + DNSRecord default/www  a.yaml:11
                       will be created in Cloudflare
-                        content: "192.0.2.1"
                         name: "www.example.com"
-                        proxied: false
-                        ttl: 1
                         type: "A"
+                        content: "192.0.2.1"
+                        ttl: 1
+                        proxied: false
 
                 Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only.
                 kflare would send 2 writes to Cloudflare and 8 patches to Kubernetes. Planning took 5 reads.
@@ -179,11 +176,11 @@ fn adoption_conflict_pause_and_a_missing_parent() {
                       ttl: 120 -> 300
                 | DNSRecord default/still  a.yaml:6
                       will be created in Cloudflare
-                        content: "192.0.2.1"
                         name: "still.example.com"
-                        proxied: false
-                        ttl: 1
                         type: "A"
+                        content: "192.0.2.1"
+                        ttl: 1
+                        proxied: false
                       paused by annotation kflare.dev/paused, so this takes effect only once you remove it
                 ! DNSRecord default/taken  a.yaml:11
                       AlreadyExists: a matching object already exists in Cloudflare (A taken.example.com 192.0.2.1, ID adf21c0341a4dfca3200c2668f4b0412), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
@@ -301,11 +298,11 @@ fn without_a_cluster_what_exists_counts_as_ones_own() {
                       assumed to own existing object example.com (cannot be checked without a cluster)
                 + DNSRecord default/api  a.yaml:16
                       will be created in Cloudflare
-                        content: "2001:db8::1"
                         name: "api.example.com"
-                        proxied: false
-                        ttl: 1
                         type: "AAAA"
+                        content: "2001:db8::1"
+                        ttl: 1
+                        proxied: false
                 ~ DNSRecord default/www  a.yaml:11
                       assumed to own existing object A www.example.com 192.0.2.7 (cannot be checked without a cluster)
                       content: "192.0.2.1" -> "192.0.2.7"

@@ -163,11 +163,11 @@ fn prune_deletes_only_what_matches_and_no_manifest_defines() {
                   will delete CNAME removed.example.com a.example.net from Cloudflare
             + DNSRecord default/successor  a.yaml:11
                   will be created in Cloudflare
-                    content: "192.0.2.1"
                     name: "removed.example.com"
-                    proxied: false
-                    ttl: 1
                     type: "A"
+                    content: "192.0.2.1"
+                    ttl: 1
+                    proxied: false
 
             Plan: 1 to create, 0 to change, 1 to delete.
         "#]]
@@ -216,11 +216,11 @@ fn text_from_users_stays_inside_code_blocks() {
             `````diff
             + DNSRecord default/a  a.yaml:1
                   will be created in Cloudflare
-                    comment: "[a](b) `"
-                    content: "\"```` </details> @team <img src=x>\""
                     name: "a.example.com"
-                    ttl: 1
                     type: "TXT"
+                    content: "\"```` </details> @team <img src=x>\""
+                    ttl: 1
+                    comment: "[a](b) `"
             `````
 
             #### Notes

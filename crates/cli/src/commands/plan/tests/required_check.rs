@@ -10,8 +10,8 @@ use super::visitors::{
     tunnel_record,
 };
 use super::*;
-use crate::cluster::optional::tests::denying;
 use crate::command_line::{Cli, Command};
+use crate::tests::denying;
 
 pub(super) const CLASS: &str = "cloudflare-tunnel";
 const WEB: &str = include_str!("../../../../../../scenarios/ingress/web.yaml");
@@ -239,11 +239,10 @@ fn a_route_of_another_installation_is_not_judged() {
 fn what_the_job_may_not_read_fails_only_the_edits_that_may_affect_a_host() {
     installed("", async |world| {
         let service = WEB.split("---").next().unwrap().replace("name: http", "name: other");
-        let gates: [(IsDenied, &str); 4] = [
+        let gates: [(IsDenied, &str); 3] = [
             (|path| path.ends_with("/ingressclasses"), "ingressclasses"),
             (|path| path.ends_with("/ingresses"), "ingresses"),
             (|path| path.ends_with("/deployments"), "default tunnel"),
-            (|path| path.ends_with("/accessapplications"), "AccessApplication"),
         ];
         for (is_denied, says) in gates {
             gate_as(denying(world, is_denied), world, &[], &service).await.fails(&[says]);

@@ -64,7 +64,7 @@ fn the_default_tunnel_needs_no_flag() {
         )
         .await;
         // A token that cannot be read leaves the rules uncompared, which is not "no changes".
-        let denied = cluster::optional::tests::denying(world, |path| path.contains("secrets"));
+        let denied = crate::tests::denying(world, |path| path.contains("secrets"));
         let (code, text) = plan_as(denied, world, "", WEB).await;
         assert!(code != ExitCode::SUCCESS && text.contains("the plan lacks some of its settings"), "{text}");
     });

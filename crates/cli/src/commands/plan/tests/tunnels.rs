@@ -39,14 +39,14 @@ fn tunnels_that_are_yet_to_be_made_have_rules_and_records() {
         shows(&findings, &expect![[r#"
             + Tunnel edge/one  a.yaml:3
                   will be created in Cloudflare
-                    config_src: "cloudflare"
                     name: "one"
+                    config_src: "cloudflare"
                     tunnel_secret: "(generated)"
                   will write its credentials to Secret edge/one
             + Tunnel edge/two  a.yaml:8
                   will be created in Cloudflare
-                    config_src: "cloudflare"
                     name: "two"
+                    config_src: "cloudflare"
                     tunnel_secret: "(generated)"
                   will write its credentials to Secret edge/two
 

@@ -31,11 +31,12 @@ use plan::trace::{Access, Host};
 use serde_json::json;
 
 use super::*;
-use crate::cluster::optional::tests::denying;
 use crate::commands::plan::tests::access_routes::traced_by_plan;
 use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::{apply, in_world, run};
+use crate::commands::sandbox::adapters::verdicts;
+use crate::tests::denying;
 
 pub(crate) async fn read(world: &World, client: kube::Client) -> Snapshot {
     let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), world.ways().2);

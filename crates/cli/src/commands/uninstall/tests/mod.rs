@@ -437,8 +437,8 @@ fn objects_of_one_kind_that_cannot_be_listed_are_not_taken_for_none() {
     harness::scenario::simulate(async {
         let world = served_through_tunnels(DefaultTunnelFlags::Token).await;
         let hidden = "tunnelconfigurations.kflare.dev";
-        world.kubernetes.delete("CustomResourceDefinition", None, hidden).unwrap();
-        let refused = uninstall(&world).look().await.err().unwrap().to_string();
+        let client = crate::tests::denying(&world, |path| path.ends_with("/tunnelconfigurations"));
+        let refused = Uninstall { client, ..uninstall(&world) }.look().await.err().unwrap().to_string();
         assert!(refused.contains(hidden), "{refused}");
     })
     .unwrap();

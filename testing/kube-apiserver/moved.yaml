@@ -3,7 +3,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: CacheRule
 metadata:
   name: static-files
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -19,13 +19,13 @@ spec:
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: released
+  name: old
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: cloudflare-token
-  namespace: released
+  namespace: old
 type: Opaque
 stringData:
   CF_API_TOKEN: replace-with-an-API-token-of-your-account
@@ -38,13 +38,13 @@ spec:
   accountID: "0123456789abcdef0123456789abcdef"
   tokenSecretRef:
     name: cloudflare-token
-    namespace: released
+    namespace: old
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: ConfigurationRule
 metadata:
   name: plain-docs
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -57,7 +57,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: D1Database
 metadata:
   name: orders
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -68,7 +68,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:
   name: www
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -81,7 +81,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:
   name: mail
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -95,7 +95,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:
   name: sip
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -111,7 +111,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: IPList
 metadata:
   name: office
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -126,7 +126,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: KVNamespace
 metadata:
   name: sessions
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -136,7 +136,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: ManagedRuleset
 metadata:
   name: free-managed-ruleset
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -148,7 +148,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: ManagedTransform
 metadata:
   name: example-com
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -163,7 +163,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: OriginRule
 metadata:
   name: preview-port
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -176,7 +176,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: Queue
 metadata:
   name: jobs
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -187,7 +187,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:
   name: media
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -198,7 +198,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: RateLimitRule
 metadata:
   name: login
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -217,7 +217,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: RedirectRule
 metadata:
   name: old-blog
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -233,7 +233,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: TransformRule
 metadata:
   name: security-txt
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -248,7 +248,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: TransformRule
 metadata:
   name: visitor-country
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -264,7 +264,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: TransformRule
 metadata:
   name: noindex-staging
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -280,7 +280,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata:
   name: edge
-  namespace: released
+  namespace: old
 spec:
   name: edge
   accountRef:
@@ -290,7 +290,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:
   name: edge
-  namespace: released
+  namespace: old
 spec:
   tunnelRef:
     name: edge
@@ -302,7 +302,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: WAFCustomRule
 metadata:
   name: exempt-office
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -317,7 +317,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: WAFCustomRule
 metadata:
   name: block-secret-files
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -330,7 +330,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: WorkerRoute
 metadata:
   name: hello
-  namespace: released
+  namespace: old
 spec:
   zoneRef:
     name: example-com
@@ -342,7 +342,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: counter
-  namespace: released
+  namespace: old
 data:
   index.js: |
     import banner from "./banner.txt";
@@ -363,7 +363,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: counter
-  namespace: released
+  namespace: old
 stringData:
   api-key: replace-with-a-random-key
 ---
@@ -371,7 +371,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: WorkerScript
 metadata:
   name: counter
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -406,7 +406,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: WorkerScript
 metadata:
   name: hello
-  namespace: released
+  namespace: old
 spec:
   accountRef:
     name: main
@@ -421,7 +421,7 @@ apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:
   name: example-com
-  namespace: released
+  namespace: old
 spec:
   name: example.com
   accountRef:

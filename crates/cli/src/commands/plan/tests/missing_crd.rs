@@ -1,11 +1,9 @@
-//! Tests plans in a cluster whose CRDs or RBAC rules cover only the core kinds.
-
-use expect_test::expect;
+//! Tests plans in a cluster that lacks a CRD, or the permission to list a kind.
 
 use super::output::ZONE;
 use super::*;
 use crate::cluster::ClusterError;
-use crate::cluster::optional::tests::{denying_optional_kinds, uninstall_optional_kinds};
+use crate::tests::denying;
 
 const QUEUE: &str = include_str!("../../../../../../deploy/samples/queue.yaml");
 
@@ -30,26 +28,17 @@ async fn planned(world: &World, client: kube::Client, text: &str) -> Result<Find
 }
 
 #[test]
-fn core_kinds_are_planned_without_the_other_crds() {
+fn a_kind_without_a_crd_has_no_objects_but_a_forbidden_one_fails_the_plan() {
     in_world(Options::default(), async |world| {
-        uninstall_optional_kinds(world);
-        for client in [world.ways().0, denying_optional_kinds(world)] {
+        let denied = denying(world, |path| path.ends_with("/queues"));
+        let error = planned(world, denied.clone(), ZONE).await.unwrap_err();
+        assert_eq!(error.to_string(), "permission denied to read queues.kflare.dev (403: denied)");
+        world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
+        for client in [world.ways().0, denied] {
             let findings = planned(world, client.clone(), ZONE).await.unwrap();
             assert_eq!((findings.counts().create, findings.notes), (1, Vec::new()));
             let error = planned(world, client, QUEUE).await.unwrap_err();
             assert_eq!(error.to_string(), "the cluster does not serve queues.kflare.dev");
         }
-    });
-}
-
-#[test]
-fn core_kinds_are_planned_without_permission_to_list_the_others() {
-    in_world(Options::default(), async |world| {
-        let findings = planned(world, denying_optional_kinds(world), ZONE).await.unwrap();
-        assert_eq!(findings.counts().create, 1);
-        let [note] = &findings.notes[..] else { panic!("{:?}", findings.notes) };
-        assert!(note.starts_with("no permission to list ") && note.contains("Queue"), "{note}");
-        let error = planned(world, denying_optional_kinds(world), QUEUE).await.unwrap_err();
-        expect!["permission denied to read queues.kflare.dev (403: denied)"].assert_eq(&error.to_string());
     });
 }
