@@ -94,7 +94,7 @@ impl Site {
             site.priority = i32::MAX;
             return site;
         }
-        // An older release would take the host back, so no priority counts against it.
+        // A record without a priority counts as equal.
         site.priority = peer.and_then(|peer| peer.header).map_or(site.priority, |header| header.priority);
         site.has_given_up = peer.is_some_and(|peer| !peer.manages(object) && !registry.is_silent(peer));
         site.is_replaced =

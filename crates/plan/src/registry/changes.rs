@@ -166,11 +166,7 @@ impl Registry {
     pub(super) fn renewal_interval(&self) -> Duration {
         let Some(own) = self.own() else { return REGISTRY_RENEWAL };
         let was_alive = |peer: &Cluster| own.alive < self.heard_at(peer) + REGISTRY_ALIVE;
-        if self.peers().any(|peer| peer.header.is_some() && was_alive(peer)) {
-            PEER_RENEWAL
-        } else {
-            REGISTRY_RENEWAL
-        }
+        if self.peers().any(was_alive) { PEER_RENEWAL } else { REGISTRY_RENEWAL }
     }
 
     /// Returns the time until this cluster must show again that it is alive.

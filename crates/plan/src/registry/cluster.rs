@@ -143,13 +143,6 @@ impl Cluster {
 
     /// Says that this cluster is the writer of `what`, such as "this object", and how to change that.
     pub(crate) fn writes(&self, what: &str) -> String {
-        if self.header.is_none() {
-            return format!(
-                "cluster {} writes {what}, because it runs an older kflare; change it there, upgrade it, or, {}",
-                self.name,
-                self.how_to_forget()
-            );
-        }
         format!(
             "cluster {} writes {what}; change it there, raise this cluster's --cluster-priority above {}, use another \
              --owner-id, or, {}",

@@ -20,8 +20,6 @@ pub enum Relation {
     Unconfirmed,
     /// It has not answered, so this cluster replaces it.
     Predecessor,
-    /// It runs a release without standbys, which writes regardless of other clusters and renews only every six hours.
-    OlderRelease,
 }
 
 /// The key by which clusters are ranked. The greatest is the senior one.
@@ -44,9 +42,7 @@ impl Registry {
     /// Returns what a peer is to this cluster.
     #[must_use]
     pub fn relation(&self, peer: &Cluster) -> Relation {
-        if peer.header.is_none() {
-            Relation::OlderRelease
-        } else if peer.alive > self.since {
+        if peer.alive > self.since {
             Relation::Partner
         } else if self.time_since(self.up) < PEER_ANSWERS_WITHIN {
             Relation::Unconfirmed
@@ -69,7 +65,7 @@ impl Registry {
     /// Returns true if a peer has missed several renewals.
     #[must_use]
     pub fn is_silent(&self, peer: &Cluster) -> bool {
-        peer.header.is_some() && self.time_since(self.heard_at(peer)) >= PEER_SILENT_AFTER
+        self.time_since(self.heard_at(peer)) >= PEER_SILENT_AFTER
     }
 
     /// Returns true until another cluster has been quiet for a day.
@@ -95,16 +91,6 @@ impl Registry {
         self.relation(peer) == Relation::Partner && !self.is_silent(peer)
     }
 
-    /// Returns true if a peer that may be running has a release in which only the CNAMEs of routes fail over.
-    pub(crate) fn has_older_peer(&self) -> bool {
-        self.older_peers().any(|peer| !self.is_silent(peer))
-    }
-
-    /// Returns the living peers whose release does not publish its `--failover`.
-    pub(crate) fn older_peers(&self) -> impl Iterator<Item = &Cluster> {
-        self.peers().filter(|peer| peer.fails_over().is_none() && self.is_alive(peer))
-    }
-
     /// Returns true if a peer ranks above this cluster.
     pub(crate) fn is_senior(&self, peer: &Cluster) -> bool {
         peer.seniority() > (self.identity.priority, Reverse((self.since, &self.identity.id)))
@@ -114,7 +100,7 @@ impl Registry {
     #[must_use]
     pub fn has_peers(&self) -> bool {
         match self.read_at {
-            Some(_) => self.peers().any(|peer| peer.header.is_some() && self.may_be_serving(peer)),
+            Some(_) => self.peers().any(|peer| self.may_be_serving(peer)),
             None => self.had_peers,
         }
     }
@@ -163,11 +149,8 @@ impl Registry {
     /// Returns the senior one of this owner's clusters that run, which writes what several of them hold.
     #[must_use]
     pub fn senior(&self) -> Option<&Cluster> {
-        let runs = |cluster: &&Cluster| {
-            cluster.header.is_some()
-                && !self.is_silent(cluster)
-                && self.relation(cluster) != Relation::Predecessor
-        };
+        let runs =
+            |cluster: &&Cluster| !self.is_silent(cluster) && self.relation(cluster) != Relation::Predecessor;
         self.own().into_iter().chain(self.peers().filter(runs)).max_by_key(|cluster| cluster.seniority())
     }
 
@@ -198,9 +181,6 @@ impl Registry {
         }
         let peer = self.unexpected_siblings().next()?;
         let state = match self.relation(peer) {
-            Relation::OlderRelease => {
-                "is alive too and runs an older kflare, so both write and neither deletes what the other holds"
-            }
             Relation::Unconfirmed => {
                 "has five minutes to show that it is alive too, and changes to what it holds may wait"
             }

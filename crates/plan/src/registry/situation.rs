@@ -221,7 +221,6 @@ impl Registry {
     /// Returns true if this cluster can leave an object to a peer that holds it, and need not come back to delete it.
     fn takes_over(&self, peer: &Cluster, query: Query<'_>) -> bool {
         match (self.relation(peer), query.expiry) {
-            (Relation::OlderRelease, _) => self.is_alive(peer),
             // Routes delete whatever no cluster holds, so they come back by themselves.
             (Relation::Partner, Expiry::WithRoutes) => true,
             (Relation::Partner, Expiry::Never | Expiry::WithCluster) => !self.is_silent(peer),
@@ -249,7 +248,6 @@ impl Registry {
         let ranks_higher =
             if is_newcomer { peer.priority() >= self.identity.priority } else { self.is_senior(peer) };
         match self.relation(peer) {
-            Relation::OlderRelease => query.destroys_data,
             _ if query.destroys_data => ranks_higher,
             Relation::Predecessor => false,
             Relation::Partner | Relation::Unconfirmed => {

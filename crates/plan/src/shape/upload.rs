@@ -36,7 +36,6 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     let is_same = is_same && (recorded.is_empty() || recorded.iter().eq(&upload.fields));
     let is_current = member.progress.upload.done
         || is_same && !is_modified(member, &route, live)
-        || is_same && has_second_writer(member) && is_from_sibling(member, live)
         || has_unknown_secrets(member, live)
         || has_same_content(member, live);
     (!is_current).then_some((route, upload))
@@ -71,11 +70,6 @@ fn has_unknown_secrets(member: &Member, live: &Value) -> bool {
     member.upload().is_some_and(|it| !it.secrets.is_empty())
         && registration::writer(member).is_some()
         && is_from_sibling(member, live)
-}
-
-/// Whether a peer runs a release that writes regardless of this cluster. The two would upload their secrets in turn.
-fn has_second_writer(member: &Member) -> bool {
-    member.registry.as_deref().is_some_and(|registry| registry.peers().any(|peer| peer.header.is_none()))
 }
 
 /// Whether another cluster of this owner made the object's last upload, with the same content as far as that can be compared.

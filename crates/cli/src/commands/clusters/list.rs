@@ -63,8 +63,6 @@ impl State {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
     Writer,
-    /// A release without priorities always writes.
-    OlderWriter,
     Standby,
     /// It does not run.
     None,
@@ -73,21 +71,15 @@ enum Role {
 impl Role {
     fn of(cluster: &Cluster, state: State, view: &Registry) -> Self {
         match state {
-            State::ThisCluster | State::Alive if cluster.header.is_none() => Self::OlderWriter,
             State::ThisCluster | State::Alive if view.senior() == Some(cluster) => Self::Writer,
             State::ThisCluster | State::Alive => Self::Standby,
             State::Predecessor | State::Silent | State::NotAlive | State::Unreadable => Self::None,
         }
     }
 
-    const fn is_writer(self) -> bool {
-        matches!(self, Self::Writer | Self::OlderWriter)
-    }
-
     const fn name(self) -> &'static str {
         match self {
             Self::Writer => "writer",
-            Self::OlderWriter => "writer (older release)",
             Self::Standby => "standby",
             Self::None => "",
         }
@@ -113,7 +105,7 @@ impl Row<'_> {
             "account": registry.account, "zone": registry.zone, "id": cluster.id, "name": cluster.name, "owner": cluster.owner,
             "lastSeen": cluster.alive.to_string(), "alive": registry.has_written_recently(cluster),
             "current": cluster.id == registry.identity.id, "entries": cluster.entries.len(),
-            "priority": cluster.priority(), "state": self.state.name(), "writer": self.role.is_writer(),
+            "priority": cluster.priority(), "state": self.state.name(), "writer": self.role == Role::Writer,
             "tunnels": self.tunnels, "tunnelsUnread": self.tunnels_unread, "failover": cluster.fails_over(),
         })
     }

@@ -153,8 +153,7 @@ fn verdict(registry: &Registry, member: &Member, peers: Peers) -> Verdict {
 /// Whether an object may be left to the peers that hold it. One that was lost a moment ago would never delete it.
 fn is_confirmed(registry: &Registry, member: &Member, object: u64) -> bool {
     let began = member.object.metadata.deletion_timestamp;
-    // A release without standbys renews only every six hours.
-    let has_renewed = |peer: &Cluster| peer.header.is_none() || began.is_some_and(|began| peer.alive > began);
+    let has_renewed = |peer: &Cluster| began.is_some_and(|began| peer.alive > began);
     registry.is_simulated
         || Pointer::has_peer_tunnel(member)
         || registry.peers().any(|peer| peer.holds(object) && has_renewed(peer))

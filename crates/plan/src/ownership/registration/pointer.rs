@@ -36,12 +36,11 @@ pub(crate) enum Serving<'m> {
     Unknown,
 }
 
-/// Returns the registry and the ID of the member's tunnel, if its object follows the traffic. Beside an older release, the
-/// writer decides its target like any other field.
+/// Returns the registry and the ID of the member's tunnel, if its object follows the traffic.
 fn own_tunnel(member: &Member) -> Option<(&Registry, &str)> {
     let (registry, (reference, _)) = (member.registry.as_deref()?, member.kind.tunnel_target()?);
     let id = kinds::kind(reference.kind)?.shown_id(member.references.get(reference.field)?.found()?)?;
-    (!policy::is_observed(member) && !registry.has_older_peer()).then_some((registry, id))
+    (!policy::is_observed(member)).then_some((registry, id))
 }
 
 impl<'m> Pointer<'m> {

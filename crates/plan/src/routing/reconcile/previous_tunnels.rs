@@ -66,8 +66,7 @@ fn stays_with_another_cluster(id: &str, seen: &Answers, cx: &UnitContext<'_>) ->
     }
     let is_own = registry.own().is_some_and(|own| registry.has_tunnel(own, id));
     // A cluster that this one has replaced is still listed until it is forgotten.
-    let has_run_since =
-        |other: &Cluster| matches!(registry.relation(other), Relation::Partner | Relation::OlderRelease);
+    let has_run_since = |other: &Cluster| registry.relation(other) == Relation::Partner;
     let mut users = registry.others().filter(|other| registry.has_tunnel(other, id));
     Ok(users.any(|other| !is_own || has_run_since(other)))
 }

@@ -16,7 +16,7 @@ use crate::routing::model::{Exposed, forwards, matches_all};
 /// The path of the rule that rejects such requests. Some origins treat a backslash as a slash, ignore what follows a `;`, or
 /// decode the path a second time.
 pub const EXPRESSION: &str = r"([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)";
-/// The path that earlier releases gave it. They would take a rule with [`EXPRESSION`] for a path without a backend.
+/// The path that earlier releases gave it. Tunnels still have it, and the registry lists a guard under it.
 pub const FORMER_EXPRESSION: &str = r"[/\\]\.\.([/\\]|$)";
 /// The path of the rule that also rejects `//` and `.` segments, with which a request could bypass a dropped rule.
 pub const EMPTY_SEGMENTS: &str = r"[/\\](\.?[/\\]|\.$)";
@@ -28,16 +28,9 @@ pub(crate) fn is_guard(rule: &LiveRule<'_>) -> bool {
     matches!(rule.path, Some(EXPRESSION | FORMER_EXPRESSION | EMPTY_SEGMENTS)) && rule.service == BAD_REQUEST
 }
 
-/// Whether a live rule is a guard with this expression.
-pub(crate) fn has_expression(rule: &Value, expression: &str) -> bool {
-    rule["path"] == expression && rule["service"] == BAD_REQUEST
-}
-
-/// Gives the guards in a list of rules that have one expression another.
-pub(crate) fn replace_expression(rules: &mut [Value], from: &str, to: &str) {
-    for rule in rules.iter_mut().filter(|rule| has_expression(rule, from)) {
-        rule["path"] = to.into();
-    }
+/// Whether a live rule is a guard with the former expression.
+pub(crate) fn is_former_guard(rule: &Value) -> bool {
+    rule["path"] == FORMER_EXPRESSION && rule["service"] == BAD_REQUEST
 }
 
 /// Whether a route has turned the guard off.

@@ -15,7 +15,7 @@ use crate::model::{
     ApplyTask, CreateIntent, Event, FieldDiff, Hold, Member, OneTimeSecret, Part, Step, Write, at_seconds,
     ensure_update_applied, policy, unusable_id,
 };
-use crate::ownership::{claim, issued_secret, only_copy, proof_of, registration};
+use crate::ownership::{issued_secret, only_copy, proof_of, registration};
 use crate::registry::RegistryRequest;
 
 /// The field under which plans and logs show a rotation.
@@ -67,21 +67,10 @@ fn last_request(member: &Member) -> u64 {
     stored.max(recorded).max(registration::rotated_by_peers(member)).unwrap_or_else(|| requested(member))
 }
 
-/// Whether a writer that registers no rotations has probably served the request: the Secret is not current, and the writer
-/// has renewed its record since this resource began to wait.
-fn is_served_by_older_writer(member: &Member) -> bool {
-    let Some(writer) = registration::writer(member).filter(|writer| writer.fails_over().is_none()) else {
-        return false;
-    };
-    let condition = member.object.condition().filter(|_| member.object.has_reason(Reason::Standby));
-    let since = condition.and_then(|condition| claim::time(condition["lastTransitionTime"].as_str()));
-    Stored::of(member) != Stored::Current && since.is_some_and(|since| writer.alive > since)
-}
-
 /// Fails while a standby has a request that no cluster has served. The writer may be lost, and the secret may have leaked.
 pub(crate) fn ensure_served(member: &Member) -> Result<(), Hold> {
     let Some(writer) = member.kind.once().and_then(|_| registration::writer(member)) else { return Ok(()) };
-    if requested(member) <= last_request(member) || is_served_by_older_writer(member) {
+    if requested(member) <= last_request(member) {
         return Ok(());
     }
     let message = format!(
@@ -214,9 +203,8 @@ pub(super) fn predict(member: &Member, part: &Part, result: &mut Value, placehol
 /// Records the request in the status too, so that deleting the Secret does not repeat it.
 pub(super) fn record(member: &Member, status: &mut Value) {
     if member.kind.once().is_some() {
-        let served = if is_served_by_older_writer(member) { requested(member) } else { 0 };
         // The status field has 32 bits, and a peer's entry may have more.
-        status[LAST_REQUEST] = i32::try_from(last_request(member).max(served)).unwrap_or(i32::MAX).into();
+        status[LAST_REQUEST] = i32::try_from(last_request(member)).unwrap_or(i32::MAX).into();
     }
 }
 

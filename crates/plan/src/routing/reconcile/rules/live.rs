@@ -16,9 +16,7 @@ use crate::routing::reconcile::step::{Flow, end};
 use crate::routing::reconcile::unit::UnitContext;
 use crate::routing::reconcile::{Answers, Endpoint};
 use crate::routing::tunnel::attribution;
-use crate::routing::tunnel::dot_segments::{
-    EXPRESSION, FORMER_EXPRESSION, has_expression, replace_expression,
-};
+use crate::routing::tunnel::dot_segments::{EXPRESSION, is_former_guard};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
 use crate::{Lookup, NextCheck, Outcome};
@@ -67,13 +65,14 @@ impl Rules {
             return end(NextCheck::Wait);
         };
         self.live = seen.objects.get(&endpoint).filter(|_| answer["config"].is_object()).cloned();
-        self.has_wide_guard = self.live_rules().iter().any(|rule| has_expression(rule, EXPRESSION));
         // A guard with the former expression counts as in sync, so that an upgrade causes no write.
-        if self.live_rules().iter().any(|rule| has_expression(rule, FORMER_EXPRESSION))
+        if self.live_rules().iter().any(is_former_guard)
             && let Some(answer) = &mut self.live
             && let Value::Array(rules) = &mut Arc::make_mut(answer)["config"]["ingress"]
         {
-            replace_expression(rules, FORMER_EXPRESSION, EXPRESSION);
+            for rule in rules.iter_mut().filter(|rule| is_former_guard(rule)) {
+                rule["path"] = EXPRESSION.into();
+            }
         }
         if self.live_rules().iter().any(login_mark::is_marked)
             && let Some(answer) = &mut self.live

@@ -34,7 +34,6 @@ use crate::routing::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, 
 use crate::routing::model::{Exposed, HoldReason, Notice, RouteState};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::change::{Change, NewConfig, change, derived, differs};
-use crate::routing::tunnel::dot_segments::{EXPRESSION, FORMER_EXPRESSION, replace_expression};
 use crate::routing::tunnel::handover::{RetainedRules, RoutedRules, live_routed_rules, routed, routed_rules};
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
@@ -55,10 +54,6 @@ pub(super) struct Rules {
     /// The response with the live configuration, if the tunnel has one.
     live: Option<Arc<Value>>,
     version: i64,
-    /// Whether it has a guard against `..` that an older release does not know.
-    has_wide_guard: bool,
-    /// Whether a peer runs such a release.
-    has_older_peer: bool,
     login_marks: LoginMarks,
     /// The live rules to retain for handovers.
     staying: RetainedRules,
@@ -100,8 +95,6 @@ impl Unit for Rules {
             self.keep_for_balancers(cx);
         }
         let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;
-        self.has_older_peer =
-            registry.as_ref().is_some_and(|own| own.registry.older_peers().next().is_some());
         let users =
             registry.as_ref().map_or(Ok(Users::Unknown), |own| own.ensure_free(self.live_rules(), cx))?;
         let tunnel = (&self.source, &*self.tunnel.id, users);
@@ -121,11 +114,8 @@ impl Unit for Rules {
         cx.wait_for_predecessor(seen)?;
         let (live, writer) = (self.live.as_ref().map(|answer| &answer["config"]), seen.writer(&self.source)?);
         let (rules, marks) = (&write.assembled.rules, &self.login_marks);
-        if self.has_older_peer || rules.iter().any(|rule| marks.is_needed(rule)) {
-            let mut rules = Vec::from_iter(rules.iter().map(|rule| marks.json(rule)));
-            if self.has_older_peer {
-                replace_expression(&mut rules, EXPRESSION, FORMER_EXPRESSION);
-            }
+        if rules.iter().any(|rule| marks.is_needed(rule)) {
+            let rules = Vec::from_iter(rules.iter().map(|rule| marks.json(rule)));
             return send(writer.configuration(
                 &owned,
                 &NewConfig::new(live, &rules),
@@ -221,8 +211,6 @@ impl Rules {
             is_noting: false,
             live: None,
             version: 0,
-            has_wide_guard: false,
-            has_older_peer: false,
             login_marks: LoginMarks::default(),
             staying: RetainedRules::new(),
             next: NextCheck::Drift,
@@ -347,7 +335,6 @@ impl Rules {
             Change::Nothing if self.live.is_none() && cx.index.settings.config.connector.is_some() => {
                 (Vec::new(), 0..1)
             }
-            Change::Nothing if self.has_wide_guard && self.has_older_peer => (Vec::new(), 0..1),
             Change::Nothing if self.login_marks.differ(&assembled.rules) => (Vec::new(), 0..1),
             Change::Nothing => return self.in_sync(assembled, seen, cx),
             Change::Unknown(why) => {
