@@ -74,13 +74,13 @@ tenant_cannot_use_the_account() {
     local account='accountRef: {name: main}' adopt='kflare.dev/adoption-policy: adopt' tunnels
     resource Zone zone "$account, name: example.com" "$adopt" | as_tenant apply -f -
     resource KVNamespace data "$account, title: data" | as_tenant apply -f -
-    is_refused zone/zone NamespaceNotAllowed
+    is_refused zone/zone AccountNotAllowed
     is_refused kvnamespace/data AccountNotAllowed
 
     resource Tunnel default "$account, name: production" "$adopt" | as_tenant apply -f -
     resource Tunnel own "$account, name: own, cloudflared: {managed: true}" | as_tenant apply -f -
-    is_refused tunnel/default NamespaceNotAllowed
-    is_refused tunnel/own NamespaceNotAllowed
+    is_refused tunnel/default AccountNotAllowed
+    is_refused tunnel/own AccountNotAllowed
     tunnels=$(k get secrets,deployments -n "$TENANT" -o name)
     [ -z "$tunnels" ] || fail "the tenant got $tunnels"
 

@@ -62,12 +62,12 @@ reasons! {
     TokenKeyMissing => Wait,
     /// The API token is malformed, or Cloudflare rejected it. Put a valid token in the Secret.
     InvalidToken => Rejected + Stalled,
-    /// The account's `spec.allowedNamespaces` does not allow the resource's namespace. Allow the namespace or use
-    /// another account. Zones, DNSRecords, Tunnels and TunnelConfigurations use this reason. Also an Event on a tenant's
-    /// route whose live rule leads to an ExternalName Service without a grant.
+    /// An Event on an object that a DNSPublisher does not publish, because the account does not allow its namespace. Also
+    /// an Event on a tenant's route whose live rule leads to an ExternalName Service without a grant.
     NamespaceNotAllowed => Rejected,
-    /// The same as `NamespaceNotAllowed`, for all other kinds. It also reports that the account's `spec.networkGrants`
-    /// lacks a private route, or that the account has `spec.onlyTokens`.
+    /// The account's `spec.allowedNamespaces` does not allow the resource's namespace. Allow the namespace or use
+    /// another account. It also reports that the account's `spec.networkGrants` lacks a grant, or that the account has
+    /// `spec.onlyTokens`.
     AccountNotAllowed => Rejected,
     /// The account's `spec.tokenGrants` does not grant the namespace a right that the APIToken names. Remove the right, or
     /// ask the account's administrator for it.
@@ -333,7 +333,7 @@ reasons! {
     /// persists, check the message for the cause.
     APIError => Fault,
     /// Cloudflare's rate limit was reached, and kflare retries when the block ends. A resource that was Ready stays
-    /// Ready. Zones, DNSRecords, Tunnels, TunnelConfigurations and accounts report `APIError` instead.
+    /// Ready.
     RateLimited => Fault,
     /// The reconcile panicked. This is a bug in kflare; please report it.
     InternalError => Fault,

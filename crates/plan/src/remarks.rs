@@ -63,8 +63,7 @@ pub(crate) fn of_standby(state: &Standby, has_other_warnings: bool) -> Remark {
 
 /// Returns what a hold means, if its reason does not say that.
 pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
-    let is_conflict =
-        [Reason::AlreadyExists, member.kind.identity.conflict].contains(&member.kind.reported(hold.reason));
+    let is_conflict = [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason);
     let is_standby = || {
         let states = [Remark::StandbyReady, Remark::StandbyNotReady, Remark::TunnelDown];
         states.into_iter().any(|state| has_remark(&member.object, state))

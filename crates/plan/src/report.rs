@@ -316,11 +316,9 @@ fn record_conditions(
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
-        Some(hold) => (
-            "False",
-            member.kind.reported(hold.reason),
-            gitops::advise(&old.metadata, member.kind.reported(hold.reason), hold.message.clone()),
-        ),
+        Some(hold) => {
+            ("False", hold.reason, gitops::advise(&old.metadata, hold.reason, hold.message.clone()))
+        }
     };
     let mut warnings = Vec::from_iter(remark.map(str::to_owned));
     for note in policy::attempts(member).map(|attempt| attempt.to_string()) {

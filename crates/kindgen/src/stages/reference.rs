@@ -392,8 +392,7 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     names.extend(kind.table.hook_reasons.iter().map(String::as_str));
     names.extend(kind.table.issued.iter().map(|issued| issued.conflict.as_str()));
     if kind.table.lifecycle == Lifecycle::Managed {
-        names.push(if kind.table.original_reasons { "NamespaceNotAllowed" } else { "AccountNotAllowed" });
-        names.extend((!kind.table.original_reasons).then_some("RateLimited"));
+        names.extend(["AccountNotAllowed", "RateLimited"]);
         names.extend(shared.managed.iter().map(String::as_str));
     } else if kind.table.lifecycle == Lifecycle::Publishing {
         names.extend(["InvalidSpec", "RateLimited"]);

@@ -60,9 +60,6 @@ pub struct Table {
     pub grouping: Grouping,
     /// The reason of `Ready=True`.
     pub ready: String,
-    /// Whether the kind reports `NamespaceNotAllowed` and `APIError` where later kinds have more specific reasons.
-    #[serde(default)]
-    pub original_reasons: bool,
     /// The reasons that only its hooks report, for the reference.
     #[serde(default)]
     pub hook_reasons: Vec<String>,

@@ -175,7 +175,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/widgetID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Fine,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

@@ -1882,7 +1882,6 @@ pub(crate) static KIND: Kind = Kind {
         json_type: JsonType::Text,
     }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

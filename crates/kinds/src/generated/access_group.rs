@@ -1348,7 +1348,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/cloudflareMetadata/groupID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

@@ -239,7 +239,6 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("identityProviderNamespaces"),
     creates_empty: Some("/name"),
     tunnel_names: None,

@@ -1468,7 +1468,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/cloudflareMetadata/policyID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: Some("/session_duration"),
     tunnel_names: None,

@@ -82,7 +82,6 @@ pub(crate) static KIND: Kind = Kind {
     fields: &[],
     status: &[StatusField { status: "/accountName", wire: "/name", json_type: JsonType::Text }],
     ready: Reason::Validated,
-    original_reasons: true,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

@@ -117,7 +117,6 @@ pub(crate) static KIND: Kind = Kind {
     fields: &[],
     status: &[],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

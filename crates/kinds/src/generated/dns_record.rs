@@ -350,7 +350,6 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     ready: Reason::Synced,
-    original_reasons: true,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

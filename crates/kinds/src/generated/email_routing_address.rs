@@ -135,7 +135,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/verified", wire: "/verified", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

@@ -367,7 +367,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/enabled", wire: "/enabled", json_type: JsonType::Flag },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

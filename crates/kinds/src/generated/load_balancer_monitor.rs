@@ -414,7 +414,6 @@ pub(crate) static KIND: Kind = Kind {
         json_type: JsonType::Text,
     }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("loadBalancerNamespaces"),
     creates_empty: None,
     tunnel_names: None,

@@ -333,7 +333,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/enabled", wire: "/enabled", json_type: JsonType::Flag },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("loadBalancerNamespaces"),
     creates_empty: None,
     tunnel_names: Some("origins"),

@@ -367,7 +367,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/cloudflareMetadata/jobID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("logpushNamespaces"),
     creates_empty: None,
     tunnel_names: None,

@@ -326,7 +326,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/cloudflareMetadata/policyID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("notificationNamespaces"),
     creates_empty: None,
     tunnel_names: Some("tunnels"),

@@ -178,7 +178,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/type", wire: "/type", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("notificationNamespaces"),
     creates_empty: None,
     tunnel_names: None,

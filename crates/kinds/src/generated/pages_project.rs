@@ -647,7 +647,6 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

@@ -125,7 +125,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/version", wire: "/version", json_type: JsonType::Number },
     ],
     ready: Reason::Synced,
-    original_reasons: true,
     restricted_to: None,
     creates_empty: None,
     tunnel_names: None,

@@ -163,7 +163,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/tunnelID", wire: "/tunnel_id", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("networkGrants"),
     creates_empty: None,
     tunnel_names: None,

@@ -160,7 +160,6 @@ pub(crate) static KIND: Kind = Kind {
         json_type: JsonType::Text,
     }],
     ready: Reason::Synced,
-    original_reasons: false,
     restricted_to: Some("networkGrants"),
     creates_empty: None,
     tunnel_names: None,

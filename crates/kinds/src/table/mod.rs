@@ -179,8 +179,6 @@ pub struct Kind {
     pub status: &'static [StatusField],
     /// The reason of `Ready=True`.
     pub ready: Reason,
-    /// Whether the kind keeps the reasons that it was first released with. See [`Self::reported`].
-    pub original_reasons: bool,
     /// For a kind that only administrators may write: the account's spec field that lists their namespaces.
     pub restricted_to: Option<&'static str>,
     /// The location of a field whose empty value a create must send, because it means something or is required.
@@ -390,17 +388,6 @@ impl Kind {
     pub fn uploaded_at<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
         let route = self.content_routes()?;
         resource.status_str(self.status.iter().find(|field| field.wire == route.modified)?.status)
-    }
-
-    /// The name under which this kind reports a reason. The first five kinds were released with reasons that differ from
-    /// the Go kflare's, and users' alerts depend on both.
-    #[must_use]
-    pub const fn reported(&self, reason: Reason) -> Reason {
-        match (reason, self.original_reasons) {
-            (Reason::NamespaceNotAllowed, false) => Reason::AccountNotAllowed,
-            (Reason::RateLimited, true) => Reason::APIError,
-            _ => reason,
-        }
     }
 
     /// Whether resources of any kind can reference this one.

@@ -36,7 +36,7 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     if account.spec["onlyTokens"] == true && !kind.traits().is_credential && kind.secret.is_none() {
         let message =
             format!("CloudflareAccount {} has spec.onlyTokens; refer to another account", account.key());
-        return Err(Hold::new(Reason::NamespaceNotAllowed, message));
+        return Err(Hold::new(Reason::AccountNotAllowed, message));
     }
     // Otherwise any namespace could use up the account's names and quotas with objects that have no hostname.
     let has_hosts = || {
@@ -82,7 +82,7 @@ pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), H
         "CloudflareAccount {} does not list namespace {namespace:?} in spec.allowedNamespaces{warning}",
         account.key()
     );
-    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+    Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
 /// Whether a namespace may use an account itself, and not only through another namespace's Zone.
@@ -119,7 +119,7 @@ pub(crate) fn ensure_in_list(member: &Member, account: &Resource, field: Option<
         "this kind affects every tenant of CloudflareAccount {}; ask its administrator to add {namespace:?} to its spec.{field}",
         account.key()
     );
-    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+    Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
 /// Whether an account's namespaces may add raw bindings of this type.

@@ -252,7 +252,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
     if member.recorded_id().is_none() && !member.kind.traits().is_credential {
         match allowed(member, account) {
             // Outside the allowed namespaces, a label or annotation alone does not prove ownership.
-            Err(hold) if hold.reason == Reason::NamespaceNotAllowed => return Teardown::ParentGone,
+            Err(hold) if hold.reason == Reason::AccountNotAllowed => return Teardown::ParentGone,
             Err(hold) => return Teardown::Held(hold),
             Ok(()) => {}
         }
@@ -456,7 +456,7 @@ pub(crate) fn is_barred(member: &Member) -> Result<bool, Hold> {
     let account = account(member)?;
     match allowed(member, account) {
         Ok(()) => Ok(false),
-        Err(hold) if hold.reason == Reason::NamespaceNotAllowed => Ok(true),
+        Err(hold) if hold.reason == Reason::AccountNotAllowed => Ok(true),
         Err(hold) => Err(hold),
     }
 }

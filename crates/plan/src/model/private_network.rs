@@ -69,7 +69,7 @@ pub(super) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), 
         Vec::from_iter(reach.address.into_iter().chain(within)).join(" in "),
         member.kind.restricted_to.unwrap_or_default()
     );
-    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+    Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
 /// The account's field with the grants of networks.
@@ -97,7 +97,7 @@ pub(crate) fn ensure_origin_granted(
          namespace {namespace:?}; turn the proxy off, or ask the account's administrator to add both to spec.{GRANTS}",
         account.key()
     );
-    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+    Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
 /// Returns an account's grants of networks and hostnames.
@@ -148,7 +148,7 @@ pub(super) fn ensure_cloudflared_granted(member: &Member, account: &Resource) ->
          the account's administrator to add an entry with this namespace and `cloudflared: true` to spec.networkGrants",
         account.key()
     );
-    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+    Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
 /// Whether [`Member::neighbours`] must be filled in.

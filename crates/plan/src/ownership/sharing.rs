@@ -107,6 +107,7 @@ fn shares_object(member: &Member, sharer: &Member) -> bool {
     let is_ours = context::account_id(account).is_none_or(|theirs| ours.is_none_or(|ours| ours == theirs));
     let shared = member.kind.external_id(&member.object);
     let is_recorded = shared.is_some() && sharer.recorded_id() == shared;
-    let is_barred = || matches!(access::allowed(sharer, account), Err(hold) if hold.reason == Reason::NamespaceNotAllowed);
+    let is_barred =
+        || matches!(access::allowed(sharer, account), Err(hold) if hold.reason == Reason::AccountNotAllowed);
     is_ours && (is_recorded || !is_barred())
 }

@@ -283,7 +283,7 @@ allowed: {names: [other], selector: {matchLabels: {team: dns}}}
 reads_fail: 500
 ",
         &expect![[r#"
-            status: DNSRecord apps/a Ready=False NamespaceNotAllowed: CloudflareAccount acct does not list namespace "apps" in spec.allowedNamespaces
+            status: DNSRecord apps/a Ready=False AccountNotAllowed: CloudflareAccount acct does not list namespace "apps" in spec.allowedNamespaces
             next: DNSRecord apps/a Resync
         "#]],
     );

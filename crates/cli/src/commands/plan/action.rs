@@ -84,14 +84,8 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
             Action::Create(body.clone(), header_fields(act, part).chain(part.why.clone()).collect())
         }
         Write::Update(..) | Write::Move(_) => {
-            // Scripts may rely on the separate change that sets a new zone's plan.
             let known = actions.iter_mut().find_map(|deed| match deed {
-                Action::Create(_, known)
-                    if kinds::kind(part.member.kind).is_some_and(|kind| !kind.original_reasons) =>
-                {
-                    Some(known)
-                }
-                Action::Change(known) => Some(known),
+                Action::Create(_, known) | Action::Change(known) => Some(known),
                 _ => None,
             });
             if let Some(known) = known {

@@ -16,8 +16,7 @@ const BINDINGS: &str = "bindings";
 pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> Vec<String> {
     let mut lines = Vec::new();
     let (whole, mut body) = (body, body.clone());
-    // The output for the kinds of the first release keeps the names of Cloudflare's API.
-    for field in kind.filter(|kind| !kind.original_reasons).map_or(&[][..], |kind| kind.fields) {
+    for field in kind.map_or(&[][..], |kind| kind.fields) {
         let top = field.wire.split('/').nth(1).unwrap_or_default();
         // A reference is sent as the plain name, which has its own field.
         let is_repeated = kind.and_then(Kind::named_reference).is_some_and(|it| it.field == field.name);

@@ -53,7 +53,7 @@ impl Subject<'_> {
             }
             "SecretNotFound" => self.held() == Some(Held::NoSecret),
             "TokenKeyMissing" => self.held() == Some(Held::NoToken),
-            "NamespaceNotAllowed" | "AccountNotAllowed" => self.is_namespace_denied() || by_oracle(),
+            "AccountNotAllowed" => self.is_namespace_denied() || by_oracle(),
             "InvalidAdoptionPolicy" => {
                 !["", "adopt", "adopt-or-create"].contains(&annotation(self.object, names::ADOPTION_POLICY))
             }

@@ -42,7 +42,7 @@ pub(super) fn of(kind: &Kind) -> String {
         fields: Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect()),
         status: Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect()),
         ready: reason(&table.ready),
-        original_reasons, restricted_to, creates_empty, tunnel_names, second_read,
+        restricted_to, creates_empty, tunnel_names, second_read,
         may_be_taken_over, allows_no_gap, fails_if_absent, ignores_left_records,
         after: Code::option(table.after.as_ref().map(after)),
         takes_host, brings_record, overrides_records,

@@ -36,6 +36,6 @@ pub(super) fn counts(
     }
     let mut member = Member::new(kind, claimant, Class::User);
     CacheView::new(cache).fill(&mut member);
-    let is_barred = account_of(&member).is_err_and(|hold| hold.reason == Reason::NamespaceNotAllowed);
+    let is_barred = account_of(&member).is_err_and(|hold| hold.reason == Reason::AccountNotAllowed);
     kind.name_id(&member.object) == Some(name) && !is_barred
 }

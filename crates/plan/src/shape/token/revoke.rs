@@ -182,7 +182,7 @@ fn mention_revocation(member: &Member, hold: &Hold) -> Option<Hold> {
     let reason = match hold.reason {
         // A pause keeps the last condition, which must not say that a revoked token works.
         Reason::Paused if member.object.ready() == Some("True") => Reason::TokenNotGranted,
-        Reason::TokenNotGranted | Reason::NamespaceNotAllowed => hold.reason,
+        Reason::TokenNotGranted | Reason::AccountNotAllowed => hold.reason,
         _ => return None,
     };
     Some(Hold { reason, message: format!("the token was revoked; {}", hold.message), ..hold.clone() })
