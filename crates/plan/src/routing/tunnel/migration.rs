@@ -1,5 +1,5 @@
-//! Explains where the desired rules route requests differently from live rules that STRRL's ingress controller or an
-//! earlier version of kflare wrote for the same manifests. `kflare plan` shows the explanations.
+//! Explains where the desired rules route requests differently from live rules that STRRL's ingress controller
+//! wrote for the same manifests. `kflare plan` shows the explanations.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -36,26 +36,6 @@ pub enum RoutingChange {
         /// The live expression.
         path: String,
     },
-    /// A prefix is now a regular expression.
-    #[error(
-        "path {path:?} of host {host:?} is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex annotation"
-    )]
-    Expression {
-        /// The host of the rule.
-        host: String,
-        /// The path as written in the manifest.
-        path: String,
-    },
-    /// The final `*` of a prefix is no longer matched literally.
-    #[error(
-        "path \"{path}/*\" of host {host:?} now matches everything below {path}; to match a literal \"*\" as before, use pathType ImplementationSpecific and escape it"
-    )]
-    Star {
-        /// The host of the rule.
-        host: String,
-        /// The prefix without the `/*`.
-        path: String,
-    },
     /// The percent escapes of a path are now decoded.
     #[error(
         "path {path:?} of host {host:?} now gets its requests, because its percent escapes are decoded; to match a literal \"%\", write \"%25\""
@@ -66,11 +46,6 @@ pub enum RoutingChange {
         /// The decoded path.
         path: String,
     },
-    /// A default backend is no longer the tunnel's last rule.
-    #[error(
-        "the default backend now serves only the hosts of this Ingress; to serve other hosts as before, add spec.defaultBackend to their Ingresses, or to an Ingress without hosts for requests to unknown hosts"
-    )]
-    DefaultPerHost,
     /// The tunnel's last rule no longer serves the hosts of other namespaces.
     #[error(
         "the default backend no longer gets the unmatched paths of other namespaces' hosts ({0}), which now return 404; to serve them, add spec.defaultBackend to their Ingresses"
@@ -106,37 +81,30 @@ pub(crate) fn routing_changes(
             changes.extend(change.map(|change| (one.route.key.clone(), change)));
         }
     }
-    changes.extend(of_last_rule(all, &live, wanted));
+    changes.extend(of_last_rule(&live, wanted));
     changes
 }
 
 fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
-    if exposure.expression.is_none()
+    // STRRL's ingress controller sent every path unchanged, so an anchor is kflare's.
+    if former.starts_with('^')
+        || exposure.expression.is_none()
         || matches_all(Some(former)) && matches_all(exposure.expression.as_deref())
     {
         return None;
     }
     let (host, path) = (exposure.host.clone().unwrap_or_default(), exposure.path.text.clone());
-    let was_verbatim = !former.starts_with('^');
-    Some(match (exposure.path.kind == PathKind::Expression, was_verbatim) {
+    Some(match exposure.path.kind {
         _ if former.contains('%') && !path.contains('%') => RoutingChange::Decoded { host, path },
-        (true, true) => RoutingChange::Anchored { host, path },
-        (true, false) => RoutingChange::Expression { host, path },
-        (false, true) => RoutingChange::Literal { host, path: former.to_owned() },
-        (false, false) => RoutingChange::Star { host, path },
+        PathKind::Expression => RoutingChange::Anchored { host, path },
+        _ => RoutingChange::Literal { host, path: former.to_owned() },
     })
 }
 
-fn of_last_rule(
-    all: &[Arc<Exposed>],
-    live: &[LiveRule<'_>],
-    wanted: &[Rule],
-) -> Option<(RouteKey, RoutingChange)> {
+fn of_last_rule(live: &[LiveRule<'_>], wanted: &[Rule]) -> Option<(RouteKey, RoutingChange)> {
     let (before, after) = (live.last().filter(|rule| rule.is_last())?.service, wanted.last()?);
     if before != after.service {
-        let routes = all.iter().filter(|one| one.host_default.as_deref() == Some(before));
-        let route = routes.filter(|one| !one.is_elsewhere).map(|one| &one.route).min()?;
-        return Some((route.key.clone(), RoutingChange::DefaultPerHost));
+        return None;
     }
     let Source::Last(Some(route)) = &after.source else { return None };
     let mut open: BTreeSet<&str> = live.iter().filter_map(|rule| rule.host).collect();

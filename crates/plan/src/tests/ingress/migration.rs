@@ -37,19 +37,6 @@ ingresses:
         &expect![[r#"
             apps/a: path "/api" of host "a.example.com" now matches only at the start of the request path; to match anywhere as before, set annotation kflare.dev/path-match to "anywhere"
             apps/a: path "/app/" of host "a.example.com" now matches only as its pathType says; to match anywhere as before, use pathType ImplementationSpecific and set annotation kflare.dev/path-match to "anywhere"
-            apps/a: path "/files/*" of host "a.example.com" now matches everything below /files; to match a literal "*" as before, use pathType ImplementationSpecific and escape it
-            apps/b: path "/api" of host "b.example.com" is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex annotation
-        "#]],
-    );
-}
-
-#[test]
-fn a_tunnel_wide_default_backend_that_becomes_per_host_is_explained() {
-    check(
-        "live: [{service: 'http://web-a.apps.svc.cluster.local:80'}]
-ingresses: [{name: apps/a, default: 'web-a:80', rules: [{host: a.example.com}]}]",
-        &expect![[r#"
-            apps/a: the default backend now serves only the hosts of this Ingress; to serve other hosts as before, add spec.defaultBackend to their Ingresses, or to an Ingress without hosts for requests to unknown hosts
         "#]],
     );
 }
