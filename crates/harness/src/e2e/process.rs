@@ -138,8 +138,7 @@ impl Process {
         }
         match orders.hosts {
             HostOwnership::Shared => _ = command.arg("--host-ownership=shared"),
-            // The default, which earlier releases do not accept by name.
-            HostOwnership::Routes => {}
+            HostOwnership::Routes => _ = command.arg("--host-ownership=routes"),
             HostOwnership::Namespace => _ = command.arg("--host-ownership=namespace"),
         }
         command.args(["--domain-filter", &orders.domains]);

@@ -91,7 +91,6 @@ impl Flags {
         ];
         let registry = self.registry.iter().flat_map(|it| {
             let name = it.name.clone().map(|name| ("cluster-name", name));
-            // An earlier release does not know these flags.
             let priority = (it.priority != 0).then(|| ("cluster-priority", it.priority.to_string()));
             let required = [("owner-id", it.owner.clone()), ("registry-zone", it.zone.clone())];
             required.into_iter().chain(name).chain(priority)
