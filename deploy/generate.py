@@ -50,6 +50,8 @@ metadata:
     pod-security.kubernetes.io/enforce: restricted
 """
 
+KUSTOMIZATION_HEAD = "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n"
+
 # Lines that would make plain manifests look like part of a Helm release.
 HELM_LINE = re.compile(r"^(# Source: .*| +helm\.sh/[a-z-]+: .*| +app\.kubernetes\.io/managed-by: Helm)\n", re.MULTILINE)
 
@@ -162,14 +164,32 @@ def from_templates() -> dict[str, str]:
     documents = [part.strip() + "\n" for part in re.split(r"(?m)^---\n", HELM_LINE.sub("", rendered)) if part.strip()]
     crds = [document for document in documents if "\nkind: CustomResourceDefinition\n" in document]
     operator = [NAMESPACE_MANIFEST, *(document for document in documents if document not in crds)]
-    kustomization = "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [crds.yaml, operator.yaml]\n"
     files = {
         "deploy/install.yaml": crds + operator,
-        "deploy/kustomize/crds.yaml": crds,
+        # Without an extension, `kubectl apply -f deploy/crds` skips this file.
+        "deploy/crds/Kustomization": [crds_kustomization()],
         "deploy/kustomize/operator.yaml": operator,
-        "deploy/kustomize/kustomization.yaml": [kustomization],
+        "deploy/kustomize/kustomization.yaml": [base_kustomization(crds[0])],
     }
     return {path: f"# {ORIGIN}\n" + "---\n".join(parts) for path, parts in files.items()}
+
+
+def crds_kustomization() -> str:
+    names = sorted(path.name for path in (ROOT / "deploy/crds").glob("*.yaml"))
+    return KUSTOMIZATION_HEAD + "resources:\n" + "".join(f"- {name}\n" for name in names)
+
+
+def base_kustomization(crd: str) -> str:
+    """The base gives each CRD the labels that the chart has given this one."""
+    labels = "".join(f"    {line}\n" for line in re.findall(r"(?m)^    app\.kubernetes\.io/.*", crd))
+    return f"""{KUSTOMIZATION_HEAD}resources: [../crds, operator.yaml]
+patches:
+- target: {{kind: CustomResourceDefinition}}
+  patch: |
+    - op: add
+      path: /metadata/labels
+      value:
+{labels}"""
 
 
 def run(*command: str) -> str:
