@@ -47,7 +47,7 @@ impl Arguments {
 
 #[derive(Subcommand)]
 enum Chore {
-    /// Generate code, CRDs, RBAC, samples, reference pages and stock scenarios from kinds/*.toml
+    /// Generate code, CRDs, RBAC, samples and reference pages from kinds/*.toml
     Codegen {
         /// Do not write; list the out-of-date files and fail if there are any
         #[arg(long)]

@@ -1,7 +1,6 @@
 //! Runs each scenario under `scenarios/` as a test of its own, named `FOLDER/FILE`, and checks its output.
 //!
-//! The expected output of a step stands below it, in comments that begin with `#>`. A generated scenario belongs to the
-//! generator, so its transcript is in a `.golden` file beside it.
+//! The expected output of a step stands below it, in comments that begin with `#>`.
 //!
 //! The tests are listed at run time, so adding or editing a scenario compiles nothing.
 
@@ -51,12 +50,10 @@ fn check(path: &Path) -> Result<(), String> {
         ..Mode::default()
     };
     let actual = run(path, mode)?;
-    let file = expected_file(path);
     if std::env::var(UPDATE).is_ok_and(|value| value == "1") {
-        fs::write(&file, &actual).map_err(|error| error.to_string())?;
+        fs::write(path, &actual).map_err(|error| error.to_string())?;
     }
-    let expected = fs::read_to_string(&file)
-        .map_err(|_| format!("there is no golden file; run with {UPDATE}=1 and read what it writes"))?;
+    let expected = fs::read_to_string(path).map_err(|error| error.to_string())?;
     compare(&expected, &actual)?;
     if has_batch(path) && is_full {
         // A large zone is reconciled in portions, which must not change the result. A plain `cargo test` omits this run.
@@ -67,15 +64,7 @@ fn check(path: &Path) -> Result<(), String> {
     Ok(())
 }
 
-fn is_generated(path: &Path) -> bool {
-    path.parent().unwrap().ends_with("stock")
-}
-
-fn expected_file(path: &Path) -> PathBuf {
-    if is_generated(path) { path.with_extension("golden") } else { path.to_owned() }
-}
-
-/// Runs the scenario, and returns the text that its [`expected_file`] should have.
+/// Runs the scenario, and returns the text that its file should have.
 fn run(path: &Path, mode: Mode) -> Result<String, String> {
     let transcript = run_file(path, mode).map_err(|error| error.to_string())?.transcript;
     let lines = transcript.lines().count();
@@ -84,7 +73,7 @@ fn run(path: &Path, mode: Mode) -> Result<String, String> {
             "the transcript has {lines} lines, more than {TRANSCRIPT_LINES_MAX}: split the scenario"
         ));
     }
-    Ok(if is_generated(path) { transcript } else { with_output(path, &transcript) })
+    Ok(with_output(path, &transcript))
 }
 
 /// The scenario's text, with the output of each step in place of the earlier one.
@@ -116,7 +105,7 @@ fn with_output(path: &Path, transcript: &str) -> String {
 
 /// Whether several records of one zone are reconciled together in this scenario.
 fn has_batch(path: &Path) -> bool {
-    fs::read_to_string(expected_file(path)).is_ok_and(|text| text.contains("/dns_records/batch"))
+    fs::read_to_string(path).is_ok_and(|text| text.contains("/dns_records/batch"))
 }
 
 fn compare(expected: &str, actual: &str) -> Result<(), String> {

@@ -1,5 +1,5 @@
 //! Code generator for kflare's custom resources. From the kind tables (`kinds/*.toml`, one file per kind) it generates
-//! Rust metadata, CRDs, RBAC, the Helm chart's data, sample manifests, reference pages and stock scenarios.
+//! Rust metadata, CRDs, RBAC, the Helm chart's data, sample manifests and reference pages.
 //!
 //! Run it with `cargo xtask codegen`. It is not linked into the kflare binary, and never contacts a cluster or
 //! Cloudflare.

@@ -19,7 +19,6 @@ const HOMES: &[&str] = &[
     "deploy/rbac",
     "deploy/samples",
     "docs/reference",
-    "scenarios/stock",
 ];
 
 /// The tables and their fragments in the order of their paths, and the list of reasons.
@@ -55,7 +54,7 @@ pub fn stale(root: &Path, files: &[File]) -> io::Result<Vec<String>> {
     Ok(stale.into_iter().collect())
 }
 
-/// Files with our mark that nothing generates any more, and the golden files of such scenarios.
+/// Files with our mark that nothing generates any more.
 fn orphans(root: &Path, files: &[File]) -> io::Result<Vec<String>> {
     let known: BTreeSet<&str> = files.iter().map(|file| file.path.as_str()).collect();
     let mut orphans = Vec::new();
@@ -65,8 +64,6 @@ fn orphans(root: &Path, files: &[File]) -> io::Result<Vec<String>> {
             let path = format!("{home}/{}", entry.file_name().to_string_lossy());
             if entry.file_type()?.is_file() && !known.contains(path.as_str()) && is_generated(&entry.path())?
             {
-                let golden = path.strip_suffix(".txt").map(|scenario| format!("{scenario}.golden"));
-                orphans.extend(golden.filter(|golden| root.join(golden).is_file()));
                 orphans.push(path);
             }
         }

@@ -1,7 +1,9 @@
 //! Runs the checks that the generator derives for every promise and kind. docs/dev/promises.md lists them.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
+use expect_test::expect_file;
 use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::in_order;
@@ -14,6 +16,8 @@ use crate::repository;
 const ONLY: &str = "PROMISES";
 /// The checks of each promise that a plain `cargo test` runs.
 const SAMPLE: usize = 6;
+/// The promises whose checks always run. Their scenarios are the stock scenarios.
+const STOCK: [&str; 3] = ["lifecycle", "ownership", "parent"];
 /// These once failed, so they are always in the sample.
 const PINNED: [&str; 6] = [
     "APIToken/dependency/CloudflareAccount",
@@ -23,6 +27,27 @@ const PINNED: [&str; 6] = [
     "AccessPolicy/empty/staff",
     "CloudflareAccount/rollback/onlyTokens",
 ];
+
+/// The files of the stock scenarios, named `KIND_PROMISE_sample.txt`, for the sweeps that rerun them.
+pub(crate) static STOCK_SCENARIOS: LazyLock<Vec<PathBuf>> =
+    LazyLock::new(|| stock_checks().iter().map(write).collect());
+
+fn stock_checks() -> Vec<Check> {
+    let project = project();
+    let all = Checklist::all(&project).into_iter().flat_map(|list| list.checks);
+    all.filter(|check| STOCK.contains(&check.promise)).collect()
+}
+
+#[test]
+fn every_stock_scenario_passes_with_its_number_of_writes() {
+    let (checks, mut lines) = (stock_checks(), String::new());
+    let work = |at| {
+        let check = &checks[usize::try_from(at).unwrap()];
+        run(check).map(|writes| format!("{} {writes}\n", check.name))
+    };
+    in_order(checks.len() as u64, work, |_, line| line.map(|line| lines.push_str(&line))).unwrap();
+    expect_file!["stock_writes.txt"].assert_eq(&lines);
+}
 
 fn project() -> Project {
     Project::load(&kindgen::tree::sources(&repository::root()).unwrap()).unwrap()
@@ -80,7 +105,7 @@ fn every_promise_holds() {
 
 fn sample(all: &[Check]) -> Vec<&Check> {
     let mut chosen = Vec::from_iter(PINNED.map(|name| all.iter().find(|check| check.name == name).unwrap()));
-    for promise in PROMISES {
+    for promise in PROMISES.iter().filter(|promise| !STOCK.contains(&promise.name)) {
         let checks =
             all.iter().filter(|it| it.promise == promise.name && !PINNED.contains(&it.name.as_str()));
         chosen.extend(budget::sample(&Vec::from_iter(checks), SAMPLE).into_iter().copied());
@@ -88,19 +113,26 @@ fn sample(all: &[Check]) -> Vec<&Check> {
     chosen
 }
 
-/// Runs a check. A failed one is written to a file for `kflare sandbox run`.
-fn run(check: &Check) -> Result<(), String> {
-    let name = format!("{}.txt", check.name.replace('/', "_"));
-    let script = Script::parse(&name, Path::new(""), &check.scenario).map_err(|error| error.to_string());
+/// Runs a check, and returns the number of its writes to Cloudflare. A failed one is written to a file for `kflare sandbox run`.
+fn run(check: &Check) -> Result<u64, String> {
+    let script =
+        Script::parse(&check.name, Path::new(""), &check.scenario).map_err(|error| error.to_string());
     let result = simulate(async {
         let mut runner = Runner::new(script?, Mode::default()).map_err(|error| error.to_string())?;
-        runner.run().await.map_err(|failure| failure.to_string())
+        runner.run().await.map_err(|failure| failure.to_string())?;
+        Ok(runner.world.cloudflare.log().writes())
     })
     .unwrap();
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("promises");
-    if result.is_err() || std::env::var(ONLY).is_ok() {
-        std::fs::create_dir_all(&folder).unwrap();
-        std::fs::write(folder.join(name), &check.scenario).unwrap();
+    if std::env::var(ONLY).is_ok() {
+        write(check);
     }
-    result.map_err(|error| format!("{}/{error}", folder.display()))
+    result.map_err(|error: String| format!("{}: {error}", write(check).display()))
+}
+
+fn write(check: &Check) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("promises");
+    let path = folder.join(format!("{}.txt", check.name.replace('/', "_")));
+    std::fs::create_dir_all(folder).unwrap();
+    std::fs::write(&path, &check.scenario).unwrap();
+    path
 }

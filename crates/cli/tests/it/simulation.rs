@@ -50,7 +50,7 @@ pub(crate) fn all<T: Sync>(items: &[T], work: impl Fn(&T) -> Vec<String> + Sync)
 #[test]
 fn a_crash_at_a_write_changes_nothing_in_the_end() {
     let only = std::env::var(ONLY).unwrap_or_default();
-    let mut paths = crate::repository::scenarios();
+    let mut paths = [crate::repository::scenarios(), crate::promises::STOCK_SCENARIOS.clone()].concat();
     paths.retain(|path| path.to_string_lossy().contains(&only));
     assert!(!paths.is_empty());
     let points = AtomicU64::new(0);

@@ -4,7 +4,7 @@
 //!
 //! | Module | Job |
 //! |---|---|
-//! | `checks`, `fields`, `permissions` | Fill the templates, one function for each promise |
+//! | `stock`, `checks`, `fields`, `permissions` | Fill the templates, one function for each promise |
 //! | `scene` | Holds the resource of a check |
 //! | `manifests` | Finds the manifests that a sample needs |
 //! | `values` | Gives each optional field a spec with it and one without it |
@@ -14,6 +14,7 @@ mod fields;
 mod manifests;
 mod permissions;
 mod scene;
+pub(crate) mod stock;
 mod values;
 
 use crate::project::{Kind, Project};
@@ -30,7 +31,22 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 16] = [
+pub const PROMISES: [Promise; 19] = [
+    Promise {
+        name: "lifecycle",
+        rule: "An object is created once, updated, repaired unless it is paused, and deleted, and causes no write while it is in sync",
+        derive: stock::lifecycle,
+    },
+    Promise {
+        name: "ownership",
+        rule: "An object has one resource, is taken over only by adoption, and stays if it was adopted or is retained",
+        derive: stock::ownership,
+    },
+    Promise {
+        name: "parent",
+        rule: "A resource waits for its parent, and the parent's deletion waits for the resource",
+        derive: stock::parent,
+    },
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",

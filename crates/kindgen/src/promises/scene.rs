@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::Checklist;
 use super::manifests::{Manifest, Prerequisites};
+use super::stock::filled;
 use super::values::{self, Specs};
-use crate::stages::filled;
 use crate::table::{Field, Sample};
 
 /// A resource of the kind under test, with its prerequisites.

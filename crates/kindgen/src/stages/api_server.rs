@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::{File, origin_of_all, scenarios};
+use super::{File, origin_of_all};
 use crate::project::Project;
+use crate::promises::stock::states;
 
 pub(super) fn files(project: &Project) -> Vec<File> {
     let (mut referenced, mut paths) = (Vec::new(), Vec::new());
@@ -30,7 +31,7 @@ pub(super) fn files(project: &Project) -> Vec<File> {
         let Some(stock) = &table.scenarios else { continue };
         let (name, product) = (&sample.name, &stock.product);
         let patch = quoted(&json!({ "spec": stock.edit }).to_string());
-        let after = quoted(&scenarios::states(kind, stock, sample).1.to_string());
+        let after = quoted(&states(kind, stock, sample).1.to_string());
         if !stock.edit.is_empty() {
             edits += &format!("    edit_until {singular}/{name} {patch} product_has {product} {after}\n");
         }

@@ -12,12 +12,10 @@ mod reasons;
 mod reference;
 mod rust;
 mod sample;
-mod scenarios;
 mod schema;
 mod selftest;
 
 pub(crate) use self::kustomize::unlisted_references;
-pub(crate) use self::scenarios::filled;
 use crate::MARK;
 use crate::project::{Kind, Project};
 
@@ -50,7 +48,6 @@ pub const STAGES: &[Stage] = &[
     Stage { name: "sample", run: sample::files },
     Stage { name: "reference", run: reference::files },
     Stage { name: "reasons", run: reasons::files },
-    Stage { name: "scenarios", run: scenarios::files },
     Stage { name: "promises", run: promises::files },
     Stage { name: "api-server", run: api_server::files },
     Stage { name: "selftest", run: selftest::files },

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use harness::world::Side;
 use kinds::table::{Kind, OwnMethod, Update};
 
-use crate::repository::scenarios;
+use crate::promises::STOCK_SCENARIOS;
 
 /// The API, the method, and the route as [`shape`] writes it.
 pub(super) type Request = (Side, String, String);
@@ -29,13 +29,8 @@ pub(super) fn listed() -> BTreeSet<Request> {
 
 /// The generated scenarios of a kind in which its object is written and read.
 pub(super) fn stock_scenarios(kind: &Kind) -> Vec<PathBuf> {
-    let wanted = ["lifecycle", "ownership"].map(|topic| format!("{}{topic}", kind.singular));
-    let is_wanted =
-        |path: &PathBuf| wanted.contains(&path.file_stem().unwrap().to_string_lossy().replace('_', ""));
-    scenarios()
-        .into_iter()
-        .filter(|path| path.parent().unwrap().ends_with("stock") && is_wanted(path))
-        .collect()
+    let wanted = ["lifecycle", "ownership"].map(|promise| format!("{}_{promise}_sample.txt", kind.name));
+    STOCK_SCENARIOS.iter().filter(|path| wanted.iter().any(|name| path.ends_with(name))).cloned().collect()
 }
 
 pub(super) fn stock_kinds() -> impl Iterator<Item = &'static Kind> {

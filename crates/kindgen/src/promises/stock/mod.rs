@@ -1,38 +1,37 @@
-//! Generates the stock scenarios in `scenarios/stock`: the behaviour that every managed kind shares, tested with the
-//! kind's last sample. Their golden files are written by the scenario tests.
+//! Derives the stock scenarios: the behaviour that every managed kind shares, tested with the kind's last sample.
 
 use serde_json::{Map, Value, json};
 
-use super::{File, origin};
+use super::Checklist;
 use crate::project::{Kind, Project};
 use crate::table::{Reference, Sample, Scenarios, Scope};
 
-const TEMPLATES: [(&str, &str); 3] = [
-    ("lifecycle", include_str!("lifecycle.in")),
-    ("ownership", include_str!("ownership.in")),
-    ("parent", include_str!("parent.in")),
-];
 /// The name of a parent that is created after its child. It differs from the account that every scenario starts with.
 const LATE_PARENT: &str = "late";
 /// `settle` does not wait for an asynchronous write. This covers several polls.
 const OPERATION_WAIT: &str = "advance 10s";
 
-pub(super) fn files(project: &Project) -> Vec<File> {
-    let mut files = Vec::new();
-    for kind in &project.kinds {
-        let Some(mut words) = words(project, kind) else { continue };
-        let has_edit = kind.table.scenarios.as_ref().is_some_and(|it| !it.edit.is_empty());
-        words.push(("updates", filled(if has_edit { include_str!("updates.in") } else { "" }, &words)));
-        for (name, template) in TEMPLATES {
-            let text = format!("# {}\n{}", origin(kind), filled(template, &words));
-            files.push(File { path: format!("scenarios/stock/{}_{name}.txt", kind.stem), text });
-        }
-    }
-    files
+pub(super) fn lifecycle(list: &mut Checklist<'_>) {
+    add(list, include_str!("lifecycle.in"));
+}
+
+pub(super) fn ownership(list: &mut Checklist<'_>) {
+    add(list, include_str!("ownership.in"));
+}
+
+pub(super) fn parent(list: &mut Checklist<'_>) {
+    add(list, include_str!("parent.in"));
+}
+
+fn add(list: &mut Checklist<'_>, template: &str) {
+    let Some(mut words) = words(list.project, list.kind) else { return };
+    let has_edit = list.kind.table.scenarios.as_ref().is_some_and(|scenarios| !scenarios.edit.is_empty());
+    words.push(("updates", filled(if has_edit { include_str!("updates.in") } else { "" }, &words)));
+    list.add("sample", Ok(filled(template, &words)));
 }
 
 /// Replaces each `<word>` in one pass, so that a value which contains one stays as it is. Empty lines are dropped.
-pub(crate) fn filled(template: &str, words: &[(&str, String)]) -> String {
+pub(super) fn filled(template: &str, words: &[(&str, String)]) -> String {
     let piece = |(index, piece): (usize, &str)| {
         let known = piece.split_once('>').and_then(|(name, rest)| {
             words.iter().find(|(word, _)| *word == name).map(|(_, value)| format!("{value}{rest}"))
@@ -94,7 +93,7 @@ fn words(project: &Project, kind: &Kind) -> Option<Vec<(&'static str, String)>> 
 }
 
 /// The fields of Cloudflare's object that the edit changes, before and after it.
-pub(super) fn states(kind: &Kind, scenarios: &Scenarios, sample: &Sample) -> (Value, Value) {
+pub(crate) fn states(kind: &Kind, scenarios: &Scenarios, sample: &Sample) -> (Value, Value) {
     let (mut before, mut after) = (json!({}), json!({}));
     for field in &kind.table.spec {
         let (Some(wire), Some(edited)) = (&field.wire, scenarios.edit.get(&field.name)) else { continue };
