@@ -82,7 +82,7 @@ async fn all(root: &Path, build: Build, options: &Options, programs: &[Program])
         command.env("WITNESS_RECORDS", home.join("records.json"));
         command.env("WITNESS_DIFFERENCES", home.join("differences.json"));
         let lines = lines_of(command).await.with_context(|| format!("{program} did not end well"))?;
-        let may_skip = if options.live { &situations } else { program.skips() };
+        let may_skip = if options.live { &situations[..] } else { &[] };
         let count = judge(&lines.text, &situations, may_skip, &mut |complaint| {
             complaints.push(format!("{program}: {complaint}"));
         });

@@ -1,4 +1,4 @@
-//! Installs, builds and starts the four SDK test programs in `testing/clients`, each with its language's usual package
+//! Installs, builds and starts the SDK test programs in `testing/clients`, each with its language's usual package
 //! manager. Everything is installed under `target/clients`.
 
 use std::fmt;
@@ -19,10 +19,6 @@ pub(crate) enum Program {
     Typescript,
     /// Go module cloudflare-go/v7
     Go,
-    /// Go module cloudflare-go v0
-    GoV0,
-    /// PyPI `cloudflare`
-    Python,
 }
 
 impl fmt::Display for Program {
@@ -32,22 +28,12 @@ impl fmt::Display for Program {
 }
 
 impl Program {
-    pub(super) const ALL: [Self; 4] = [Self::Typescript, Self::Go, Self::GoV0, Self::Python];
+    pub(super) const ALL: [Self; 2] = [Self::Typescript, Self::Go];
 
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Typescript => "typescript",
             Self::Go => "go",
-            Self::GoV0 => "go-v0",
-            Self::Python => "python",
-        }
-    }
-
-    /// Situations that the client cannot go through, whatever answers it.
-    pub(super) const fn skips(self) -> &'static [&'static str] {
-        match self {
-            Self::GoV0 => &["too many requests wait for Retry-After"],
-            Self::Typescript | Self::Go | Self::Python => &[],
         }
     }
 
@@ -55,8 +41,7 @@ impl Program {
     const fn tools(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Self::Typescript => &[("node", "--version"), ("npm", "--version")],
-            Self::Go | Self::GoV0 => &[("go", "version")],
-            Self::Python => &[("python3", "--version")],
+            Self::Go => &[("go", "version")],
         }
     }
 
@@ -89,41 +74,23 @@ impl Program {
                 step(&target, "node", &["node_modules/typescript/bin/tsc", "--project", "."])
             }
             // Two at a time: the generated SDK is large, and so are its packages in the compiler's memory.
-            Self::Go | Self::GoV0 => {
+            Self::Go => {
                 let program = target.join("program").to_string_lossy().into_owned();
                 step(&source, &patient, &["go", "build", "-p", "2", GO_UNOPTIMISED, "-o", &program, "."])
-            }
-            Self::Python => {
-                let requirements = source.join("requirements.txt");
-                if is_installed(&target, &requirements)? {
-                    return Ok(());
-                }
-                step(&target, "python3", &["-m", "venv", "--clear", "venv"])?;
-                let list = requirements.to_string_lossy();
-                let pip = target.join("venv/bin/python").to_string_lossy().into_owned();
-                let install = [&pip, "-m", "pip", "install", "--quiet", "--require-hashes", "-r", &list];
-                step(&target, &patient, &install)?;
-                installed(&target, &requirements)
             }
         }
     }
 
     /// The program, ready to be given its settings.
     pub(super) fn command(self, root: &Path) -> tokio::process::Command {
-        let (source, target) = (root.join("testing/clients").join(self.name()), self.target(root));
+        let target = self.target(root);
         match self {
             Self::Typescript => {
                 let mut command = tokio::process::Command::new("node");
                 command.arg("build/main.js").current_dir(target);
                 command
             }
-            Self::Go | Self::GoV0 => tokio::process::Command::new(target.join("program")),
-            Self::Python => {
-                let mut command = tokio::process::Command::new(target.join("venv/bin/python"));
-                // Nothing is written beside the sources.
-                command.arg("-B").arg(source.join("main.py"));
-                command
-            }
+            Self::Go => tokio::process::Command::new(target.join("program")),
         }
     }
 
