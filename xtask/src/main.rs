@@ -8,7 +8,6 @@ mod differential;
 mod e2e;
 mod fuzz;
 mod kind;
-mod kubectl;
 mod product;
 mod schemas;
 mod servers;
@@ -74,8 +73,6 @@ enum Chore {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
-    /// Run the same kubectl commands against a real API server and the sandbox, and compare the output
-    Kubectl(kubectl::Options),
     /// Update the Cloudflare API schemas that sandbox responses and kflare's requests are validated against
     Schemas(schemas::Options),
     /// Run seeded random simulations, and print a minimised case for each failure (`kflare sandbox sim`)
@@ -101,7 +98,6 @@ fn main() -> ExitCode {
         Chore::Differential(options) => differential::run(&root, build, &options),
         Chore::E2e(options) => e2e::run(&root, build, &options),
         Chore::Fuzz(options) => fuzz::run(&root, &options),
-        Chore::Kubectl(options) => kubectl::run(&root, build, &options),
         Chore::Load { arguments } => product::sandbox(&root, build, "load", &arguments),
         Chore::Schemas(options) => schemas::run(&root, &options),
         Chore::Sim { arguments } => product::sandbox(&root, build, "sim", &arguments),

@@ -87,8 +87,6 @@ pub(crate) struct Real {
 pub(crate) struct Files {
     /// Its folder, with certificates, logs and the audit log.
     pub(crate) directory: PathBuf,
-    /// An administrator's.
-    pub(crate) kubeconfig: PathBuf,
     /// Its address.
     pub(crate) server: String,
     /// The administrator's.
