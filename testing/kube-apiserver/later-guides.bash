@@ -11,7 +11,7 @@ values_file_changes_the_release() {
     widen_token "$TOKEN"
     # The steps come faster here than any reader's, and would otherwise wait for the rate limit.
     control PATCH switches --data '{"rate_limit": false}' >/dev/null
-    quietly apply -f crates/harness/src/world/gateway-crds.yaml
+    quietly apply -f crates/sandbox/src/kubernetes/gateway-crds.yaml
     cp "$cluster_files/kubernetes/certificates/apiserver.crt" "$scratch/ca.crt"
     # The ConfigMap belongs in each namespace that runs cloudflared.
     follow docs/ingress.md '^### Verify it with a private CA' '^## ' annotate

@@ -50,7 +50,7 @@ spec_with() {
 
 install_for_a_developer() {
     read_table 'A developer tries to'
-    quietly apply -f crates/harness/src/world/gateway-crds.yaml
+    quietly apply -f crates/sandbox/src/kubernetes/gateway-crds.yaml
     quietly create service clusterip blog --tcp 80
     run_quick_start
     widen_token "$TOKEN"

@@ -42,9 +42,9 @@ fn trial(path: PathBuf) -> Trial {
 fn check(path: &Path) -> Result<(), String> {
     let is_full = harness::budget::is_lifted();
     // The operator's verdicts are always compared with the edge. Those of `kflare status` cost a list of every kind.
-    let reporter = is_full.then_some(cli::commands::status::verdicts as _);
+    let reporter = is_full.then_some(cli::commands::sandbox::adapters::verdicts as _);
     let mode = Mode {
-        planner: Some(cli::commands::plan::for_scenario),
+        planner: Some(cli::commands::sandbox::adapters::for_scenario),
         reporter,
         watch_timeouts: is_full,
         ..Mode::default()

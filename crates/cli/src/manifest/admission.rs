@@ -21,7 +21,8 @@ const CONTENT: [&str; 4] = ["spec", "data", "binaryData", "type"];
 /// The seed for the server's UIDs, which never appear in the output.
 const SEED: u64 = 0;
 
-static CRDS: LazyLock<SharedCrds> =
+/// kflare's CRDs, for an in-memory API server.
+pub(crate) static CRDS: LazyLock<SharedCrds> =
     LazyLock::new(|| SharedCrds::new(kinds::CRDS.iter().filter_map(|crd| serde_json::from_str(crd).ok())));
 
 /// An in-memory API server that validates and merges manifests one at a time.

@@ -162,6 +162,14 @@ fn no_command_imports_another_except_the_sandbox() {
     }
 }
 
+#[test]
+fn no_command_imports_the_harness_except_the_sandbox() {
+    let importers =
+        code_of("cli").into_iter().filter(|(_, code)| code.contains("harness::")).map(|(path, _)| path);
+    let (sandbox, others): (Vec<_>, Vec<_>) = importers.partition(|path| path.contains("/commands/sandbox/"));
+    assert!(!sandbox.is_empty() && others.is_empty(), "{others:?}");
+}
+
 /// A judge that shared code with kflare would share its mistakes.
 #[test]
 fn the_simulated_edge_imports_neither_plan_nor_operator() {

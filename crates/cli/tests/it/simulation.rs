@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use cli::commands::plan::for_seed;
+use cli::commands::sandbox::adapters::for_seed;
 use harness::budget;
 use harness::simulation::checker::visitors::Planner;
 use harness::simulation::{

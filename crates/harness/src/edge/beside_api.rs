@@ -8,6 +8,7 @@ use bytes::Bytes;
 use http::header::HOST;
 use http::{HeaderValue, Method, Request, Response};
 use http_body::Body;
+use kinds::names::edge::EDGE_PATH;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::fault::ConnectionReset;
 use sandbox::kubernetes::ApiServer;
@@ -15,9 +16,6 @@ use sandbox::serve::ResponseBody;
 use tower::Service;
 
 use super::Edge;
-
-/// Precedes the host and the path of a request to the edge.
-pub const EDGE_PATH: &str = "/_sandbox/edge/";
 
 /// Passes `GET /_sandbox/edge/HOST/PATH` to the edge, and every other request to the API.
 #[derive(Clone, Debug)]

@@ -42,12 +42,10 @@ use tower::Service;
 
 pub use self::access::Entry;
 pub(crate) use self::addresses::GivenAddress;
-pub use self::beside_api::{BesideApi, EDGE_PATH};
+pub use self::beside_api::BesideApi;
 pub(crate) use self::people::{Admission, Door};
-pub use self::plain_http::SCHEME_HEADER;
 pub(crate) use self::request::EdgeRequest;
 pub use self::request::{BadRequest, host_of};
-pub use self::response::RAY_SUFFIX;
 pub(crate) use self::route::{End, Route};
 
 /// The simulated edge, as a tower service that `sandbox::serve` can bind to a port.

@@ -2,12 +2,10 @@
 
 use http::header::{CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, Request, Response, StatusCode};
+use kinds::names::edge::SCHEME_HEADER;
 use sandbox::cloudflare::Cloudflare;
 
 use super::route::Route;
-
-/// A request stands for one over HTTPS, unless this header is `http`.
-pub const SCHEME_HEADER: &str = "x-forwarded-proto";
 
 /// Turns the response to a request over plain HTTP into a redirect, if the host's zone asks for that.
 pub(super) fn redirect<B>(

@@ -3,6 +3,7 @@
 
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use http::{HeaderName, HeaderValue, Response, StatusCode};
+use kinds::names::edge::RAY_SUFFIX;
 use kinds::names::ingress::TUNNEL_DOMAIN;
 use serde_json::{Value, json};
 
@@ -22,9 +23,6 @@ const ORIGIN_ERROR: u16 = 1016;
 /// Cloudflare's error code for a request without an Access application (docs,
 /// `access-controls/access-settings/require-access-protection`). The page names no HTTP status.
 const UNMATCHED_ERROR: u16 = 1050;
-
-/// Ends the `cf-ray` of each simulated answer, where Cloudflare names its data centre.
-pub const RAY_SUFFIX: &str = "-SANDBOX";
 
 /// The width of the label column in the text body.
 const NAMES: usize = 8;

@@ -1,19 +1,11 @@
 //! Gateway API in a simulated environment: its kinds, stand-ins for their CRDs, and where their conditions are.
 
-use std::sync::LazyLock;
-
 use kinds::names::gateway::CONTROLLER;
+pub use sandbox::kubernetes::gateway_crds::{CRDS, CRDS_YAML};
 use serde_json::{Value, json};
 
 /// The kinds that have a status, parents before children.
 pub const KINDS: [&str; 3] = ["GatewayClass", "Gateway", "HTTPRoute"];
-
-/// The CRDs of those kinds and of ReferenceGrant.
-pub const CRDS_YAML: &str = include_str!("gateway-crds.yaml");
-
-/// The same, parsed.
-pub static CRDS: LazyLock<Vec<Value>> =
-    LazyLock::new(|| serde_saphyr::from_multiple(CRDS_YAML).unwrap_or_default());
 
 /// Whether an environment that serves Ingresses also serves Gateway API.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

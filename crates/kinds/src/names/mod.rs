@@ -2,6 +2,7 @@
 //! with `kflare.dev/`. Condition reasons are in [`crate::reason`], and each kind's ID label is in its kind table.
 
 pub mod connector;
+pub mod edge;
 pub mod gateway;
 pub mod ingress;
 pub mod issued;

@@ -19,6 +19,7 @@ mod discovery;
 mod document;
 mod faulty;
 mod field_error;
+pub mod gateway_crds;
 mod golang;
 mod handlers;
 mod history;

@@ -30,7 +30,7 @@ mod phases;
 mod risks;
 pub(crate) mod routing_inputs;
 mod settings;
-mod simulated;
+pub(crate) mod simulated;
 #[cfg(test)]
 pub(crate) mod tests;
 mod text;
@@ -56,7 +56,6 @@ use self::dry_run::Planner;
 use self::finding::Findings;
 use self::overlay::{Intent, OverlayError};
 use self::settings::Settings;
-pub use self::simulated::{for_scenario, for_seed};
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::cluster;

@@ -3,10 +3,6 @@
 use std::time::Duration;
 
 use anyhow::Context;
-use futures::future::LocalBoxFuture;
-use harness::scenario::ObjectName;
-use harness::simulation::Edit;
-use harness::world::World;
 use jiff::Timestamp;
 use kinds::Key;
 use operator::preview::{Scope, Visitors, preview};
@@ -25,24 +21,16 @@ use crate::preview::inventory::Inventory;
 
 /// Runs the `plan` step of a scenario. Returns the text that `kflare plan` would print for one resource and the
 /// resources related to it.
-pub fn for_scenario(
-    clients: (kube::Client, Transport, Config),
-    now: Timestamp,
-    object: &ObjectName,
-) -> LocalBoxFuture<'_, anyhow::Result<String>> {
-    Box::pin(within(clients, now, object))
-}
-
-async fn within(
+pub(crate) async fn around(
     (client, cloudflare, config): (kube::Client, Transport, Config),
     now: Timestamp,
-    object: &ObjectName,
+    kind: &str,
+    key: Key,
 ) -> anyhow::Result<String> {
     let inventory = Inventory::read(client, "the sandbox".to_owned(), &ProgressHandle::default()).await?;
     let mut overlay = Layer::new(Some(&inventory), now)?.over(Vec::new(), Intent::Apply, None).await?;
-    let kind = kinds::kind(&object.resource.kind)
-        .with_context(|| format!("cannot plan resources of kind {}", object.resource.kind))?;
-    let member = MemberId::new(kind, Key::new(object.namespace.clone(), object.name.clone()));
+    let kind = kinds::kind(kind).with_context(|| format!("cannot plan resources of kind {kind}"))?;
+    let member = MemberId::new(kind, key);
     let scope = Scope::Around([member].into());
     let mut before = std::mem::take(&mut overlay.world);
     let pauses = Pauses::lift(&mut before);
@@ -53,30 +41,31 @@ async fn within(
 }
 
 /// Returns the visitors' view of the plan for a seed's last edit.
-pub fn for_seed<'a>(world: &'a World, edit: &'a Edit) -> LocalBoxFuture<'a, anyhow::Result<Visitors>> {
-    Box::pin(async {
-        let (client, cloudflare, mut config) = world.ways();
-        // As in the command, no deletion waits for a successor.
-        config.settings =
-            Settings { rename_grace: Duration::ZERO, ..Settings::clone(&config.settings) }.into();
-        let manifests = manifest::parse("edit.json", &edit.manifest.to_string())?;
-        let inventory =
-            inventory(&manifests, client, "the sandbox".to_owned(), &ProgressHandle::default()).await?;
-        let question = PlanRequest {
-            manifests,
-            intent: if edit.is_deletion { Intent::Delete } else { Intent::Apply },
-            prune: None,
-            all: false,
-            namespace: None,
-            token: None,
-            urls: &[],
-            validates_rules: false,
-            has_deployment: true,
-            is_for_visitors: false,
-        };
-        // The seed compares the view with the edge, where nothing is resumed.
-        let (inventory, now) = (Some(&inventory), world.clock.now());
-        let planner = Planner { inventory, cloudflare, config: &config, now, resumes: false };
-        Ok(Box::pin(planner.find(question)).await?.visitors)
-    })
+pub(crate) async fn visitors(
+    (client, cloudflare, mut config): (kube::Client, Transport, Config),
+    now: Timestamp,
+    manifest: &serde_json::Value,
+    is_deletion: bool,
+) -> anyhow::Result<Visitors> {
+    // As in the command, no deletion waits for a successor.
+    config.settings = Settings { rename_grace: Duration::ZERO, ..Settings::clone(&config.settings) }.into();
+    let manifests = manifest::parse("edit.json", &manifest.to_string())?;
+    let inventory =
+        inventory(&manifests, client, "the sandbox".to_owned(), &ProgressHandle::default()).await?;
+    let question = PlanRequest {
+        manifests,
+        intent: if is_deletion { Intent::Delete } else { Intent::Apply },
+        prune: None,
+        all: false,
+        namespace: None,
+        token: None,
+        urls: &[],
+        validates_rules: false,
+        has_deployment: true,
+        is_for_visitors: false,
+    };
+    // The seed compares the view with the edge, where nothing is resumed.
+    let inventory = Some(&inventory);
+    let planner = Planner { inventory, cloudflare, config: &config, now, resumes: false };
+    Ok(Box::pin(planner.find(question)).await?.visitors)
 }

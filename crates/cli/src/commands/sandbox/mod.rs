@@ -3,6 +3,7 @@
 //! It is for trying kflare and for testing manifests. `harness::world` sets up the simulations, and `harness::scenario`
 //! runs scenarios.
 
+pub mod adapters;
 mod arguments;
 mod copied;
 mod inventory;

@@ -31,7 +31,7 @@ pub(crate) fn execute(arguments: &ScenarioArguments) -> anyhow::Result<ExitCode>
     }
     let mode = Mode {
         seed: arguments.seed,
-        planner: Some(crate::commands::plan::for_scenario),
+        planner: Some(crate::commands::sandbox::adapters::for_scenario),
         watch_timeouts: true,
         ..Mode::default()
     };

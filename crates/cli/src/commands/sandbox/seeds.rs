@@ -9,7 +9,7 @@ use std::process::ExitCode;
 use harness::simulation::{self, Excuse, SeedFailure, SeedRun};
 
 use super::arguments::SeedArguments;
-use crate::commands::plan::for_seed;
+use crate::commands::sandbox::adapters::for_seed;
 use crate::output::{Progress, Tone, terminal};
 
 /// Where each sort of scenario starts, besides the general one.

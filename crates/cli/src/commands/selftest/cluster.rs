@@ -4,17 +4,20 @@ use std::time::Duration;
 
 use anyhow::{anyhow, bail};
 use cf_api::token::Secret;
-use harness::world::{Options, SECRET_NAME, SECRET_NAMESPACE, TOKEN_KEY, World};
 use k8s_openapi::ByteString;
+use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use kinds::table::Scope;
 use kinds::{Kind, names};
 use operator::queue::RequeueCause;
 use operator::{Config, Operator};
+use sandbox::clock::Clock;
+use sandbox::kubernetes::ApiServer;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::guard::Guard;
 use super::outcome::skip_reason;
+use crate::manifest::admission::CRDS;
 
 /// The longest wait for the operator. It outlasts the time for which the operator expects reads to lag.
 const STEP_TIMEOUT: Duration = Duration::from_secs(90);
@@ -25,9 +28,11 @@ const POLL: Duration = Duration::from_millis(50);
 /// A step takes two writes at most. Further retries than these would use up the calls of the other kinds.
 const STEP_WRITES_MAX: usize = 4;
 
+/// The key that an account reads by default.
+const TOKEN_KEY: &str = "CF_API_TOKEN";
+
 pub(super) struct Cluster {
-    /// Only its Kubernetes API is used.
-    world: World,
+    kubernetes: ApiServer,
     pub(super) operator: Operator,
     guard: Guard,
     /// The name of every resource.
@@ -36,15 +41,22 @@ pub(super) struct Cluster {
 
 impl Cluster {
     pub(super) fn start(guard: Guard, config: Config, name: String) -> anyhow::Result<Self> {
-        let world = World::starting_at((config.clock)(), Options { empty: true, ..Options::default() });
-        let world = world.map_err(|status| anyhow!(status.message))?;
+        let kubernetes = ApiServer::new(Clock::starting_at((config.clock)()), 1);
+        kubernetes.keep_watches_open();
+        kubernetes.forget_owners();
+        let namespace =
+            json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": SECRET_NAMESPACE } });
+        CRDS.install_in(&kubernetes)
+            .and_then(|()| kubernetes.apply(namespace))
+            .map_err(|status| anyhow!(status.message))?;
         let secret = json!({
             "apiVersion": "v1", "kind": "Secret", "metadata": { "name": SECRET_NAME, "namespace": SECRET_NAMESPACE },
             "stringData": { TOKEN_KEY: String::from_utf8_lossy(guard.secret.expose()) },
         });
-        world.kubernetes.apply(secret).map_err(|_| anyhow!("cannot store the token"))?;
-        let operator = Operator::start(world.ways().0, guard.transport(), config);
-        Ok(Self { world, operator, guard, name })
+        kubernetes.apply(secret).map_err(|_| anyhow!("cannot store the token"))?;
+        let operator =
+            Operator::start(kube::Client::new(kubernetes.service(), "default"), guard.transport(), config);
+        Ok(Self { kubernetes, operator, guard, name })
     }
 
     /// Applies the kind's resource, and waits until it is Ready. Even an unchanged spec is reconciled.
@@ -58,29 +70,26 @@ impl Cluster {
         annotations[names::RECONCILE_AT] = calls.to_string().into();
         let metadata = json!({ "name": self.name, "namespace": namespace(kind), "annotations": annotations });
         let manifest = json!({ "apiVersion": names::API_VERSION, "kind": kind.name, "metadata": metadata, "spec": spec });
-        self.world.kubernetes.apply(manifest).map_err(|status| anyhow!(status.message))?;
+        self.kubernetes.apply(manifest).map_err(|status| anyhow!(status.message))?;
         self.wait(kind, |it| condition(it, names::READY)["status"] == "True" && self.guard.calls() > calls)
             .await
     }
 
     pub(super) async fn delete(&self, kind: &Kind) -> anyhow::Result<()> {
-        self.world
-            .kubernetes
-            .delete(kind.name, namespace(kind), &self.name)
-            .map_err(|it| anyhow!(it.message))?;
+        self.kubernetes.delete(kind.name, namespace(kind), &self.name).map_err(|it| anyhow!(it.message))?;
         self.wait(kind, Value::is_null).await
     }
 
     /// Returns the credential in the Secret of the kind's resource.
     pub(super) fn issued(&self, kind: &Kind) -> Option<Secret> {
-        let secret = self.world.kubernetes.get("Secret", namespace(kind), &self.name)?;
+        let secret = self.kubernetes.get("Secret", namespace(kind), &self.name)?;
         let value: ByteString = serde_json::from_value(secret["data"][kind.issued?.key].clone()).ok()?;
         Secret::parse(&value.0).ok()
     }
 
     /// Removes a resource whatever its state, so that the operator stops retrying it.
     pub(super) async fn abandon(&self, kind: &Kind) {
-        let (kubernetes, patch) = (&self.world.kubernetes, json!({ "metadata": { "finalizers": null } }));
+        let (kubernetes, patch) = (&self.kubernetes, json!({ "metadata": { "finalizers": null } }));
         // Both fail if the resource is already gone.
         drop(kubernetes.delete(kind.name, namespace(kind), &self.name));
         drop(kubernetes.patch(kind.name, namespace(kind), &self.name, patch));
@@ -104,8 +113,7 @@ impl Cluster {
             if is_busy && !is_late {
                 continue;
             }
-            let resource =
-                self.world.kubernetes.get(kind.name, namespace(kind), &self.name).unwrap_or_default();
+            let resource = self.kubernetes.get(kind.name, namespace(kind), &self.name).unwrap_or_default();
             if is_done(&resource) && !is_busy {
                 return Ok(());
             }

@@ -17,11 +17,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context;
-use futures::future::LocalBoxFuture;
-use harness::simulation::checker::visitors::Verdicts;
-use harness::world::{SECRET_NAMESPACE, World};
 use kinds::names::routing::PARAMETERS_KIND;
-use kinds::{Key, names};
 use operator::telemetry::log;
 use plan::trace::{State, follow};
 
@@ -29,7 +25,6 @@ pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
 use crate::cloudflare::calls::Calls;
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
-use crate::flags::controllers::Controller;
 use crate::output::{Page, Progress, format, print};
 use crate::trace::report::Report;
 use crate::trace::{self, tree};
@@ -78,21 +73,6 @@ async fn show(arguments: &StatusArguments, request: Option<&Request>) -> anyhow:
         crate::output::tell(&format!("{}\n", report.verdict()));
     }
     Ok(report.exit_code())
-}
-
-/// Returns what `kflare status` says about the hosts of a scenario's cluster.
-pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>> {
-    Box::pin(async move {
-        let (client, _, config) = cluster.ways();
-        let mut installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-        installation.controllers.extend(cluster.options().pending.then_some(Controller::Connector));
-        let mut snapshot = Snapshot::read(&client, "", installation).await?.with_health(&client, "").await?;
-        // In the sandbox, a Pod counts as running. A scenario may instead say that cloudflared cannot start.
-        snapshot.is_sandbox = !cluster.options().pending;
-        let mut declared = trace::declared(&snapshot);
-        declared.surroundings.is_sandbox = true;
-        Ok(Verdicts::of_facts(declared.into_facts()))
-    })
 }
 
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {

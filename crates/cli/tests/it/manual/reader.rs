@@ -115,8 +115,9 @@ impl<'w> Reader<'w> {
     pub(super) async fn finish(mut self) -> Vec<String> {
         let world = &mut self.runner.world;
         let mut problems = checker::promises(world);
-        problems
-            .extend(Box::pin(visitors::disagreements(world, Some(cli::commands::status::verdicts))).await);
+        problems.extend(
+            Box::pin(visitors::disagreements(world, Some(cli::commands::sandbox::adapters::verdicts))).await,
+        );
         let unseen = self.walk.waits.iter().filter(|wait| !self.seen_waits.contains(wait));
         problems.extend(unseen.map(|wait| format!("no deletion matches {wait:?}; remove its line")));
         problems

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use anyhow::Context;
 use bytes::Bytes;
-use harness::edge::{EDGE_PATH, RAY_SUFFIX, SCHEME_HEADER};
 use http::header::USER_AGENT;
 use http::{HeaderMap, Request};
 use hyper_util::client::proxy::matcher::Matcher;
+use kinds::names::edge::{EDGE_PATH, RAY_SUFFIX, SCHEME_HEADER};
 use operator::Transport;
 use operator::cloudflare::transport::{self, TransportBuildError};
 use operator::telemetry::error_chain;

@@ -23,7 +23,7 @@ impl Layer<'_> {
         if !self.overlay.traffic.as_ref().is_some_and(|laid| laid.covers(GATEWAY)) {
             return Ok(());
         }
-        self.admission.install(&harness::world::gateway::CRDS).map_err(OverlayError::Crds)?;
+        self.admission.install(&sandbox::kubernetes::gateway_crds::CRDS).map_err(OverlayError::Crds)?;
         let Some(cluster) = self.cluster else { return Ok(()) };
         let is_given = |of: &Watched| manifests.iter().filter_map(kind_of).any(|it| it.kind == of.kind);
         for of in Watched::all().filter(|of| of.is_optional).filter(is_given) {

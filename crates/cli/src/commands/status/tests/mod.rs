@@ -30,6 +30,9 @@ use harness::world::Options;
 use plan::trace::{Access, Host};
 use serde_json::json;
 
+use harness::world::{SECRET_NAMESPACE, World};
+use kinds::{Key, names};
+
 use super::*;
 use crate::commands::plan::tests::access_routes::traced_by_plan;
 use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
