@@ -11,7 +11,7 @@ pub(super) mod unicode;
 #[cfg(test)]
 pub(super) mod tests;
 
-use program::Program;
+use regex_automata::nfa::thompson::pikevm::PikeVM;
 
 /// Maximum length of an expression in bytes. Real request paths have a few thousand characters at most.
 pub const EXPRESSION_BYTES_MAX: usize = 16 << 10;
@@ -72,7 +72,7 @@ pub enum ExpressionError {
 
 /// A compiled expression that Go accepts.
 #[derive(Debug)]
-pub struct PathExpression(Program);
+pub struct PathExpression(PikeVM);
 
 impl PathExpression {
     /// Parses and compiles an expression.
@@ -83,18 +83,18 @@ impl PathExpression {
         if expression.len() > EXPRESSION_BYTES_MAX {
             return Err(ExpressionError::TooLong);
         }
-        parser::parse(expression).and_then(|tree| Program::compile(&tree)).map(Self)
+        parser::parse(expression).and_then(|tree| program::compile(&tree)).map(Self)
     }
 
     /// Whether the expression matches anywhere in a percent-decoded path. The path need not be UTF-8.
     #[must_use]
     pub fn matches(&self, path: &[u8]) -> bool {
-        self.0.matches(path)
+        program::matches(&self.0, path)
     }
 
-    /// The number of compiled instructions.
+    /// The number of the automaton's states.
     pub(super) fn size(&self) -> usize {
-        self.0.len()
+        self.0.get_nfa().states().len()
     }
 }
 

@@ -80,10 +80,10 @@ impl Parser {
             '(' => return self.open(text),
             ')' => self.close()?,
             '|' => self.level.end_alternative()?,
-            '^' if self.flags.many_lines => self.push(Tree::look(Look::LineStart)),
-            '^' => self.push(Tree::look(Look::TextStart)),
-            '$' if self.flags.many_lines => self.push(Tree::look(Look::LineEnd)),
-            '$' => self.push(Tree::look(Look::TextEnd)),
+            '^' if self.flags.many_lines => self.push(Tree::look(Look::StartLF)),
+            '^' => self.push(Tree::look(Look::Start)),
+            '$' if self.flags.many_lines => self.push(Tree::look(Look::EndLF)),
+            '$' => self.push(Tree::look(Look::End)),
             '.' if self.flags.dot_is_any => self.push(Tree::class(Ranges::all())),
             '.' => self.push(Tree::class(Ranges::new([(0x0A, 0x0A)]).negated())),
             '[' => return self.brackets(text),
@@ -199,10 +199,10 @@ impl Parser {
 
     fn backslash<'a>(&mut self, text: &'a str) -> Result<&'a str, ExpressionError> {
         let look = match text[1..].chars().next() {
-            Some('A') => Some(Look::TextStart),
-            Some('b') => Some(Look::WordBoundary),
-            Some('B') => Some(Look::NoWordBoundary),
-            Some('z') => Some(Look::TextEnd),
+            Some('A') => Some(Look::Start),
+            Some('b') => Some(Look::WordAscii),
+            Some('B') => Some(Look::WordAsciiNegate),
+            Some('z') => Some(Look::End),
             _ => None,
         };
         if let Some(look) = look {

@@ -40,14 +40,6 @@ impl Ranges {
         self.0.is_empty()
     }
 
-    /// The code point, if the set holds one only.
-    pub(super) fn single(&self) -> Option<u32> {
-        match self.0[..] {
-            [(low, high)] if low == high => Some(low),
-            _ => None,
-        }
-    }
-
     pub(super) fn contains(&self, rune: u32) -> bool {
         let after = self.0.partition_point(|(low, _)| *low <= rune);
         after.checked_sub(1).and_then(|before| self.0.get(before)).is_some_and(|(_, high)| rune <= *high)

@@ -2,7 +2,7 @@
 //! to enforce Go's limits. Greediness and match preference are not stored, because only the existence of a match
 //! matters.
 
-use std::sync::Arc;
+pub(super) use regex_syntax::hir::Look;
 
 use super::ExpressionError;
 use super::ranges::Ranges;
@@ -14,24 +14,11 @@ const SIZE_MAX: u64 = (128 << 20) / 40;
 /// The maximum repeat count in RE2 and Go. Nested counts are multiplied.
 pub(super) const REPEAT_MAX: u32 = 1_000;
 
-/// A zero-width assertion.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Look {
-    LineStart,
-    LineEnd,
-    TextStart,
-    TextEnd,
-    WordBoundary,
-    NoWordBoundary,
-}
-
 #[derive(Debug)]
 pub(super) enum Node {
     Empty,
-    /// One code point.
-    Rune(u32),
     /// One of the code points of a class.
-    Class(Arc<Ranges>),
+    Class(Ranges),
     Look(Look),
     Group(Box<Tree>),
     Concat(Vec<Tree>),
@@ -47,7 +34,7 @@ pub(super) struct Tree {
     /// An upper bound on the height of Go's tree.
     height: usize,
     /// An upper bound on Go's estimated instruction count.
-    size: u64,
+    pub(super) size: u64,
     /// The largest product of nested repeat counts, ignoring anything inside a `{0}`.
     repeats: u32,
     /// `Some` for literal text, with whether it is case-insensitive. Go merges adjacent literals into one node.
@@ -67,12 +54,11 @@ impl Tree {
 
     /// A character as written, or the class of those that fold to it.
     pub(super) fn character(matched: Ranges, folding: bool) -> Self {
-        let node = matched.single().map_or_else(|| Node::Class(Arc::new(matched)), Node::Rune);
-        Self::leaf(node, Some(folding))
+        Self::leaf(Node::Class(matched), Some(folding))
     }
 
     pub(super) fn class(class: Ranges) -> Self {
-        Self::leaf(Node::Class(Arc::new(class)), None)
+        Self::leaf(Node::Class(class), None)
     }
 
     pub(super) fn look(look: Look) -> Self {
