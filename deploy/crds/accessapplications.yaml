@@ -78,7 +78,7 @@ spec:
                     id:
                       description: ID of the identity provider.
                       maxLength: 36
-                      pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                      pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                       type: string
                     identityProviderRef:
                       description: The AccessIdentityProvider, instead of `id`.
@@ -213,7 +213,7 @@ spec:
                     uri:
                       description: A public hostname with an optional path, like `domain`.
                       maxLength: 1024
-                      pattern: "^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\\s?#]*)?$"
+                      pattern: ^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\s?#]*)?$
                       type: string
                       x-kubernetes-validations:
                       - message: "uri: must be an ASCII hostname with an optional path and no scheme or port, such as app.example.com/admin"
@@ -233,7 +233,7 @@ spec:
               domain:
                 description: The main hostname, with an optional path. Both may contain `*`, which covers one level of a hostname. Changing it keeps the application. Omit it if all destinations are private.
                 maxLength: 1024
-                pattern: "^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\\s?#]*)?$"
+                pattern: ^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\s?#]*)?$
                 type: string
                 x-kubernetes-validations:
                 - message: "domain: must be an ASCII hostname with an optional path and no scheme or port, such as app.example.com/admin"
@@ -331,7 +331,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -378,7 +378,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -517,7 +517,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -574,7 +574,7 @@ spec:
                               id:
                                 description: ID of the group.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                             type: object
                             x-kubernetes-validations:
@@ -591,7 +591,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -654,7 +654,7 @@ spec:
                               id:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `id`.
@@ -692,7 +692,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -723,7 +723,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -768,7 +768,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -799,7 +799,7 @@ spec:
                               tokenID:
                                 description: ID of the token, which is not its client ID.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               tokenRef:
                                 description: The AccessServiceToken, instead of `tokenID`.
@@ -847,7 +847,7 @@ spec:
                     id:
                       description: ID of the policy.
                       maxLength: 36
-                      pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                      pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                       type: string
                     include:
                       description: A user must match at least one of these rules. Each rule has exactly one field.
@@ -876,7 +876,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -923,7 +923,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1062,7 +1062,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1119,7 +1119,7 @@ spec:
                               id:
                                 description: ID of the group.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                             type: object
                             x-kubernetes-validations:
@@ -1136,7 +1136,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1199,7 +1199,7 @@ spec:
                               id:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `id`.
@@ -1237,7 +1237,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1268,7 +1268,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1313,7 +1313,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1344,7 +1344,7 @@ spec:
                               tokenID:
                                 description: ID of the token, which is not its client ID.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               tokenRef:
                                 description: The AccessServiceToken, instead of `tokenID`.
@@ -1449,7 +1449,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1496,7 +1496,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1635,7 +1635,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1692,7 +1692,7 @@ spec:
                               id:
                                 description: ID of the group.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                             type: object
                             x-kubernetes-validations:
@@ -1709,7 +1709,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1772,7 +1772,7 @@ spec:
                               id:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `id`.
@@ -1810,7 +1810,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1841,7 +1841,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1886,7 +1886,7 @@ spec:
                               identityProviderID:
                                 description: ID of the identity provider.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               identityProviderRef:
                                 description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1917,7 +1917,7 @@ spec:
                               tokenID:
                                 description: ID of the token, which is not its client ID.
                                 maxLength: 36
-                                pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                                 type: string
                               tokenRef:
                                 description: The AccessServiceToken, instead of `tokenID`.
@@ -1965,7 +1965,7 @@ spec:
                     sessionDuration:
                       description: How long a login through this policy lasts. It takes precedence over the application's duration. An empty one follows the application, as a new policy does.
                       maxLength: 32
-                      pattern: "^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$"
+                      pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$
                       type: string
                       x-kubernetes-validations:
                       - message: "sessionDuration: must be a duration such as 30m or 24h"
@@ -1996,7 +1996,7 @@ spec:
               sessionDuration:
                 description: How long a login lasts, unless its policy has its own duration. The default is `24h`.
                 maxLength: 32
-                pattern: "^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$"
+                pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$
                 type: string
                 x-kubernetes-validations:
                 - message: "sessionDuration: must be a duration such as 30m or 24h"
@@ -2090,7 +2090,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -2102,7 +2102,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

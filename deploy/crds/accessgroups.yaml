@@ -165,7 +165,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -212,7 +212,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -351,7 +351,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -408,7 +408,7 @@ spec:
                         id:
                           description: ID of the group.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                       type: object
                       x-kubernetes-validations:
@@ -425,7 +425,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -488,7 +488,7 @@ spec:
                         id:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `id`.
@@ -526,7 +526,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -557,7 +557,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -602,7 +602,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -633,7 +633,7 @@ spec:
                         tokenID:
                           description: ID of the token, which is not its client ID.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
                           description: The AccessServiceToken, instead of `tokenID`.
@@ -705,7 +705,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -752,7 +752,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -891,7 +891,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -948,7 +948,7 @@ spec:
                         id:
                           description: ID of the group.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                       type: object
                       x-kubernetes-validations:
@@ -965,7 +965,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1028,7 +1028,7 @@ spec:
                         id:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `id`.
@@ -1066,7 +1066,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1097,7 +1097,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1142,7 +1142,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1173,7 +1173,7 @@ spec:
                         tokenID:
                           description: ID of the token, which is not its client ID.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
                           description: The AccessServiceToken, instead of `tokenID`.
@@ -1251,7 +1251,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1298,7 +1298,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1437,7 +1437,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1494,7 +1494,7 @@ spec:
                         id:
                           description: ID of the group.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                       type: object
                       x-kubernetes-validations:
@@ -1511,7 +1511,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1574,7 +1574,7 @@ spec:
                         id:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `id`.
@@ -1612,7 +1612,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1643,7 +1643,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1688,7 +1688,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1719,7 +1719,7 @@ spec:
                         tokenID:
                           description: ID of the token, which is not its client ID.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
                           description: The AccessServiceToken, instead of `tokenID`.
@@ -1812,7 +1812,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -1824,7 +1824,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

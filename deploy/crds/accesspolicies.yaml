@@ -208,7 +208,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -255,7 +255,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -394,7 +394,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -451,7 +451,7 @@ spec:
                         id:
                           description: ID of the group.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                       type: object
                       x-kubernetes-validations:
@@ -468,7 +468,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -531,7 +531,7 @@ spec:
                         id:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `id`.
@@ -569,7 +569,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -600,7 +600,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -645,7 +645,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -676,7 +676,7 @@ spec:
                         tokenID:
                           description: ID of the token, which is not its client ID.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
                           description: The AccessServiceToken, instead of `tokenID`.
@@ -748,7 +748,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -795,7 +795,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -934,7 +934,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -991,7 +991,7 @@ spec:
                         id:
                           description: ID of the group.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                       type: object
                       x-kubernetes-validations:
@@ -1008,7 +1008,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1071,7 +1071,7 @@ spec:
                         id:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `id`.
@@ -1109,7 +1109,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1140,7 +1140,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1185,7 +1185,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1216,7 +1216,7 @@ spec:
                         tokenID:
                           description: ID of the token, which is not its client ID.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
                           description: The AccessServiceToken, instead of `tokenID`.
@@ -1305,7 +1305,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1352,7 +1352,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1491,7 +1491,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1548,7 +1548,7 @@ spec:
                         id:
                           description: ID of the group.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                       type: object
                       x-kubernetes-validations:
@@ -1565,7 +1565,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1628,7 +1628,7 @@ spec:
                         id:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `id`.
@@ -1666,7 +1666,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1697,7 +1697,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1742,7 +1742,7 @@ spec:
                         identityProviderID:
                           description: ID of the identity provider.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
                           description: The AccessIdentityProvider, instead of `identityProviderID`.
@@ -1773,7 +1773,7 @@ spec:
                         tokenID:
                           description: ID of the token, which is not its client ID.
                           maxLength: 36
-                          pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                          pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
                           description: The AccessServiceToken, instead of `tokenID`.
@@ -1821,7 +1821,7 @@ spec:
               sessionDuration:
                 description: How long a login through this policy lasts. It takes precedence over the application's duration. An empty one follows the application, as a new policy does.
                 maxLength: 32
-                pattern: "^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$"
+                pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$
                 type: string
                 x-kubernetes-validations:
                 - message: "sessionDuration: must be a duration such as 30m or 24h"
@@ -1875,7 +1875,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -1887,7 +1887,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -147,7 +147,7 @@ spec:
                   name:
                     description: Name of the Secret.
                     maxLength: 253
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
                     x-kubernetes-validations:
                     - message: "name: must be a Secret name of lowercase letters, digits, - and ."
@@ -158,7 +158,7 @@ spec:
               duration:
                 description: How long the token is valid, or `forever`. Cloudflare's default is `8760h`, a year. Any update may start this time again.
                 maxLength: 32
-                pattern: "^(forever|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$"
+                pattern: ^(forever|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$
                 type: string
                 x-kubernetes-validations:
                 - message: "duration: must be a duration in hours or smaller units, such as 720h, or forever"
@@ -181,7 +181,7 @@ spec:
                   overlap:
                     description: How long the previous secret keeps working after a rotation. Defaults to `24h`. Use `0s` for a secret that has leaked.
                     maxLength: 18
-                    pattern: "^([0-9]{1,5}[hms]){1,3}$"
+                    pattern: ^([0-9]{1,5}[hms]){1,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: "overlap: must be a duration in hours, minutes or seconds, such as 24h"
@@ -245,7 +245,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -257,7 +257,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -140,7 +140,7 @@ spec:
                   name:
                     description: Name of the Secret.
                     maxLength: 253
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
                     x-kubernetes-validations:
                     - message: "name: must be a Secret name of lowercase letters, digits, - and ."
@@ -151,7 +151,7 @@ spec:
               duration:
                 description: How long each token is valid, at least `10m`. kflare replaces it when a third of that time is left. If unset, it does not expire.
                 maxLength: 18
-                pattern: "^([0-9]{1,5}[hms]){1,3}$"
+                pattern: ^([0-9]{1,5}[hms]){1,3}$
                 type: string
                 x-kubernetes-validations:
                 - message: "duration: must be a duration in hours, minutes or seconds, such as 2160h"
@@ -167,7 +167,7 @@ spec:
                   overlap:
                     description: How long the previous token keeps working after it is replaced. Defaults to `24h`. Use `0s` for a token that has leaked.
                     maxLength: 18
-                    pattern: "^([0-9]{1,5}[hms]){1,3}$"
+                    pattern: ^([0-9]{1,5}[hms]){1,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: "overlap: must be a duration in hours, minutes or seconds, such as 24h"
@@ -186,7 +186,7 @@ spec:
                     name:
                       description: The zone's domain. It needs no Zone resource.
                       maxLength: 253
-                      pattern: "^[a-z0-9-]+([.][a-z0-9-]+)+$"
+                      pattern: ^[a-z0-9-]+([.][a-z0-9-]+)+$
                       type: string
                       x-kubernetes-validations:
                       - message: "name: must be a domain in lowercase ASCII or Punycode, such as example.com"
@@ -267,7 +267,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -279,7 +279,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

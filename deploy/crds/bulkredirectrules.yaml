@@ -98,7 +98,7 @@ spec:
               listName:
                 description: "Name of the list in Cloudflare: the `spec.name` of a BulkRedirectList in this namespace."
                 maxLength: 50
-                pattern: "^[a-z0-9_]{1,50}$"
+                pattern: ^[a-z0-9_]{1,50}$
                 type: string
                 x-kubernetes-validations:
                 - message: "listName: must be the spec.name of the list: 1 to 50 lowercase letters, digits and _"
@@ -182,7 +182,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -194,7 +194,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

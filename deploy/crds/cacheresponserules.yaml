@@ -119,7 +119,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "value: goes with operation set; set it for that operation only"
-                  rule: "(self.operation == 'set') == has(self.value)"
+                  rule: (self.operation == 'set') == has(self.value)
               mustRevalidate:
                 description: "For `set_cache_control`: the directive `must-revalidate`."
                 properties:
@@ -309,7 +309,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "value: goes with operation set; set it for that operation only"
-                  rule: "(self.operation == 'set') == has(self.value)"
+                  rule: (self.operation == 'set') == has(self.value)
               staleIfError:
                 description: "For `set_cache_control`: the directive `stale-if-error`."
                 properties:
@@ -333,7 +333,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "value: goes with operation set; set it for that operation only"
-                  rule: "(self.operation == 'set') == has(self.value)"
+                  rule: (self.operation == 'set') == has(self.value)
               staleWhileRevalidate:
                 description: "For `set_cache_control`: the directive `stale-while-revalidate`."
                 properties:
@@ -357,7 +357,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "value: goes with operation set; set it for that operation only"
-                  rule: "(self.operation == 'set') == has(self.value)"
+                  rule: (self.operation == 'set') == has(self.value)
               stripEtags:
                 description: "For `set_cache_settings`: remove the `ETag` header."
                 type: boolean
@@ -403,11 +403,11 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: "action: set_cache_control goes with directives such as maxAge; set one for that action, and for no other"
-              rule: "(self.action == 'set_cache_control') == (has(self.immutable) || has(self.maxAge) || has(self.mustRevalidate) || has(self.mustUnderstand) || has(self.noCache) || has(self.noStore) || has(self.noTransform) || has(self.private) || has(self.proxyRevalidate) || has(self.public) || has(self.sMaxage) || has(self.staleIfError) || has(self.staleWhileRevalidate))"
+              rule: (self.action == 'set_cache_control') == (has(self.immutable) || has(self.maxAge) || has(self.mustRevalidate) || has(self.mustUnderstand) || has(self.noCache) || has(self.noStore) || has(self.noTransform) || has(self.private) || has(self.proxyRevalidate) || has(self.public) || has(self.sMaxage) || has(self.staleIfError) || has(self.staleWhileRevalidate))
             - message: "action: set_cache_settings goes with stripEtags, stripLastModified or stripSetCookie; set one for that action, and for no other"
-              rule: "(self.action == 'set_cache_settings') == (has(self.stripEtags) || has(self.stripLastModified) || has(self.stripSetCookie))"
+              rule: (self.action == 'set_cache_settings') == (has(self.stripEtags) || has(self.stripLastModified) || has(self.stripSetCookie))
             - message: "operation: goes with action set_cache_tags; set it for that action, and for no other"
-              rule: "(self.action == 'set_cache_tags') == has(self.operation)"
+              rule: (self.action == 'set_cache_tags') == has(self.operation)
             - message: "values: goes with operation; set operation and exactly one of values and valuesExpression, or none of them"
               rule: "has(self.operation) ? has(self.values) != has(self.valuesExpression) : !has(self.values) && !has(self.valuesExpression)"
           status:
@@ -464,7 +464,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -476,7 +476,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -90,7 +90,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "default: goes with mode override_origin; set it for that mode, and for no other"
-                  rule: "(self.mode == 'override_origin') == has(self.default)"
+                  rule: (self.mode == 'override_origin') == has(self.default)
               cache:
                 description: "`true` makes matching responses eligible for caching, and `false` bypasses the cache. A bypass comes after the other rules of its `priority`, so that it wins."
                 type: boolean
@@ -335,7 +335,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "default: goes with mode override_origin; set it for that mode, and for no other"
-                  rule: "(self.mode == 'override_origin') == has(self.default)"
+                  rule: (self.mode == 'override_origin') == has(self.default)
               enabled:
                 default: true
                 description: Whether the rule runs. A disabled rule keeps its place.
@@ -446,7 +446,7 @@ spec:
                           items:
                             maxLength: 64
                             minLength: 1
-                            pattern: "^[ -~]+$"
+                            pattern: ^[ -~]+$
                             type: string
                           maxItems: 20
                           type: array
@@ -456,7 +456,7 @@ spec:
                           items:
                             maxLength: 255
                             minLength: 1
-                            pattern: "^[ -~]+$"
+                            pattern: ^[ -~]+$
                             type: string
                           maxItems: 10
                           type: array
@@ -465,7 +465,7 @@ spec:
                           description: Name of the header, in lower case.
                           maxLength: 256
                           minLength: 1
-                          pattern: "^[^A-Z]+$"
+                          pattern: ^[^A-Z]+$
                           type: string
                           x-kubernetes-validations:
                           - message: "name: must be in lower case"
@@ -562,7 +562,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -574,7 +574,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -181,7 +181,7 @@ spec:
                       description: Hostnames such as `shop.internal`. Each covers itself and every name below it.
                       items:
                         maxLength: 253
-                        pattern: "^[a-z0-9_-]+([.][a-z0-9_-]+)*$"
+                        pattern: ^[a-z0-9_-]+([.][a-z0-9_-]+)*$
                         type: string
                         x-kubernetes-validations:
                         - message: "hostnames: must be a lowercase hostname without a wildcard, such as shop.internal"
@@ -258,7 +258,7 @@ spec:
                       description: Networks such as `10.1.0.0/16`. Each covers the smaller ones within it.
                       items:
                         maxLength: 49
-                        pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
+                        pattern: ^[0-9a-fA-F:.]+/[0-9]{1,3}$
                         type: string
                         x-kubernetes-validations:
                         - message: "networks: must be a network with a prefix length, such as 10.1.0.0/16"
@@ -345,7 +345,7 @@ spec:
                       items:
                         maxLength: 64
                         minLength: 1
-                        pattern: "^[a-z0-9-]*[*]?$"
+                        pattern: ^[a-z0-9-]*[*]?$
                         type: string
                         x-kubernetes-validations:
                         - message: "buckets: must be a bucket name, or its start followed by *"
@@ -356,7 +356,7 @@ spec:
                     maxDuration:
                       description: The longest time for which a token with these rights may be valid. It then needs a `duration` or an `expiresOn`.
                       maxLength: 18
-                      pattern: "^([0-9]{1,5}[hms]){1,3}$"
+                      pattern: ^([0-9]{1,5}[hms]){1,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: "maxDuration: must be a duration in hours, minutes or seconds, such as 720h"
@@ -439,7 +439,7 @@ spec:
                       description: The domains of the zones.
                       items:
                         maxLength: 253
-                        pattern: "^[a-z0-9-]+([.][a-z0-9-]+)+$"
+                        pattern: ^[a-z0-9-]+([.][a-z0-9-]+)+$
                         type: string
                         x-kubernetes-validations:
                         - message: "zones: must be a domain in lowercase ASCII or Punycode, such as example.com"
@@ -512,7 +512,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -524,7 +524,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

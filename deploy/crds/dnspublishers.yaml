@@ -187,7 +187,7 @@ spec:
                     description: The TXT owner ID, which is unrelated to `--owner-id`. Each publisher of a zone needs its own. In external-dns it defaults to `default`.
                     maxLength: 128
                     minLength: 1
-                    pattern: "^[^\\s\",\\\\]+$"
+                    pattern: ^[^\s",\\]+$
                     type: string
                     x-kubernetes-validations:
                     - message: "ownerID: must be a text without spaces, quotes, commas or backslashes, such as production"
@@ -408,7 +408,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -420,7 +420,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -74,7 +74,7 @@ spec:
               email:
                 description: The address of the mailbox.
                 maxLength: 90
-                pattern: "^[^\\s@]+@[^\\s@]+[.][^\\s@]+$"
+                pattern: ^[^\s@]+@[^\s@]+[.][^\s@]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "email: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which stops all forwarding to it, and the recipient would have to confirm it again. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -130,7 +130,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -142,7 +142,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -114,7 +114,7 @@ spec:
               address:
                 description: The recipient to match, in the zone or in one of its subdomains.
                 maxLength: 90
-                pattern: "^[^\\s@*]+@[^\\s@*]+$"
+                pattern: ^[^\s@*]+@[^\s@*]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "address: must be one full address, such as info@example.com; for all others, use catchAll of an EmailRouting"
@@ -148,7 +148,7 @@ spec:
                     description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and the address's domain.
                     maxLength: 63
                     minLength: 1
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                     x-kubernetes-validations:
                     - message: "namespace: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which leaves the address's mail to the catch-all, or makes it bounce. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -212,7 +212,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -224,7 +224,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -60,7 +60,7 @@ spec:
               address:
                 description: The hostname or IP address to probe.
                 maxLength: 253
-                pattern: "^[A-Za-z0-9_.:-]+$"
+                pattern: ^[A-Za-z0-9_.:-]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "address: must be an IP address or a hostname, without a scheme"
@@ -127,7 +127,7 @@ spec:
               host:
                 description: The `Host` header. Other headers stay as they are.
                 maxLength: 253
-                pattern: "^[A-Za-z0-9_.-]+$"
+                pattern: ^[A-Za-z0-9_.-]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "host: must be a hostname without a scheme or path, such as shop.example.com"
@@ -147,7 +147,7 @@ spec:
               name:
                 description: Name of the check in Cloudflare.
                 maxLength: 255
-                pattern: "^[A-Za-z0-9_-]+$"
+                pattern: ^[A-Za-z0-9_-]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: must be letters, digits, - and _"
@@ -155,7 +155,7 @@ spec:
               path:
                 description: The path to request.
                 maxLength: 1024
-                pattern: "^/"
+                pattern: ^/
                 type: string
                 x-kubernetes-validations:
                 - message: "path: must be a path that starts with /"
@@ -260,7 +260,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -272,7 +272,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

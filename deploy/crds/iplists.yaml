@@ -90,7 +90,7 @@ spec:
                     ip:
                       description: "An IP address, or a range in CIDR notation: from /8 for IPv4 and from /12 for IPv6."
                       maxLength: 49
-                      pattern: "^[0-9a-fA-F:.]+(/[0-9]{1,3})?$"
+                      pattern: ^[0-9a-fA-F:.]+(/[0-9]{1,3})?$
                       type: string
                       x-kubernetes-validations:
                       - message: "ip: must be an IP address such as 192.0.2.1, or a range without host bits such as 192.0.2.0/24"
@@ -106,7 +106,7 @@ spec:
               name:
                 description: "Name of the list, unique in the account: lowercase letters, digits and `_`."
                 maxLength: 50
-                pattern: "^[a-z0-9_]{1,50}$"
+                pattern: ^[a-z0-9_]{1,50}$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -166,7 +166,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -178,7 +178,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -106,7 +106,7 @@ spec:
               host:
                 description: The `Host` header. A tunnel needs it to choose a route. Other headers stay as they are.
                 maxLength: 253
-                pattern: "^[A-Za-z0-9_.-]+$"
+                pattern: ^[A-Za-z0-9_.-]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "host: must be a hostname without a scheme or path, such as shop.example.com"
@@ -126,7 +126,7 @@ spec:
               path:
                 description: The path to request.
                 maxLength: 1024
-                pattern: "^/"
+                pattern: ^/
                 type: string
                 x-kubernetes-validations:
                 - message: "path: must be a path that starts with /"
@@ -212,7 +212,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -224,7 +224,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -193,7 +193,7 @@ spec:
               name:
                 description: Name of the pool in Cloudflare.
                 maxLength: 255
-                pattern: "^[A-Za-z0-9_-]+$"
+                pattern: ^[A-Za-z0-9_-]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: must be letters, digits, - and _"
@@ -213,7 +213,7 @@ spec:
                     address:
                       description: A public IP address or hostname. Cloudflare refuses a private or reserved address.
                       maxLength: 253
-                      pattern: "^[A-Za-z0-9_.:-]+$"
+                      pattern: ^[A-Za-z0-9_.:-]+$
                       type: string
                       x-kubernetes-validations:
                       - message: "address: must be an IP address or a hostname, without a scheme"
@@ -225,7 +225,7 @@ spec:
                     host:
                       description: The `Host` header for this origin. It replaces that of the visitor and the monitor, so the pool can serve only this host through a tunnel.
                       maxLength: 253
-                      pattern: "^[A-Za-z0-9_.-]+$"
+                      pattern: ^[A-Za-z0-9_.-]+$
                       type: string
                       x-kubernetes-validations:
                       - message: "host: must be a hostname without a scheme or path, such as shop.example.com"
@@ -329,7 +329,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -341,7 +341,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -71,7 +71,7 @@ spec:
               dataset:
                 description: The logs to send, as Cloudflare's API names them.
                 maxLength: 128
-                pattern: "^[a-z0-9_]+$"
+                pattern: ^[a-z0-9_]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "dataset: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which leaves a gap in the logs. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -134,7 +134,7 @@ spec:
                 default: ""
                 description: Name of the job in Cloudflare. Together with `dataset`, it identifies the job.
                 maxLength: 512
-                pattern: "^[A-Za-z0-9._-]*$"
+                pattern: ^[A-Za-z0-9._-]*$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: must be letters, digits, dots, - and _"
@@ -293,7 +293,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -305,7 +305,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

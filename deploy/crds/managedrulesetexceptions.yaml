@@ -107,7 +107,7 @@ spec:
                 additionalProperties:
                   items:
                     maxLength: 32
-                    pattern: "^[0-9a-f]{32}$"
+                    pattern: ^[0-9a-f]{32}$
                     type: string
                     x-kubernetes-validations:
                     - message: "rules: must be 32 lower-case hexadecimal digits"
@@ -131,7 +131,7 @@ spec:
                 description: IDs of the managed rulesets to skip.
                 items:
                   maxLength: 32
-                  pattern: "^[0-9a-f]{32}$"
+                  pattern: ^[0-9a-f]{32}$
                   type: string
                   x-kubernetes-validations:
                   - message: "rulesets: must be 32 lower-case hexadecimal digits"
@@ -217,7 +217,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -229,7 +229,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

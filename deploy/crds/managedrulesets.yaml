@@ -78,7 +78,7 @@ spec:
               id:
                 description: ID of the managed ruleset. The Cloudflare Free Managed Ruleset is `77454fe2d30c4220b5701f6fdfb893ba`. Paid plans also have the Cloudflare Managed Ruleset, `efb7b8c949ac4650a09736fc376e9aee`, and the OWASP Core Ruleset, `4814384a9e5d4991b9815dcfc25d2f1f`. `GET /zones/ZONE_ID/rulesets` lists all.
                 maxLength: 32
-                pattern: "^[0-9a-f]{32}$"
+                pattern: ^[0-9a-f]{32}$
                 type: string
                 x-kubernetes-validations:
                 - message: "id: must be 32 lower-case hexadecimal digits"
@@ -169,7 +169,7 @@ spec:
                         id:
                           description: ID of the rule in the managed ruleset.
                           maxLength: 32
-                          pattern: "^[0-9a-f]{32}$"
+                          pattern: ^[0-9a-f]{32}$
                           type: string
                           x-kubernetes-validations:
                           - message: "id: must be 32 lower-case hexadecimal digits"
@@ -307,7 +307,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -319,7 +319,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -76,7 +76,7 @@ spec:
               alertType:
                 description: The event, as Cloudflare's API names it, such as `tunnel_health_event`, `health_check_status_notification` or `load_balancing_health_alert`.
                 maxLength: 128
-                pattern: "^[a-z0-9_]+$"
+                pattern: ^[a-z0-9_]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "alertType: must be an alert type in lowercase, such as tunnel_health_event"
@@ -89,7 +89,7 @@ spec:
                 description: The addresses to notify.
                 items:
                   maxLength: 254
-                  pattern: "^[^@\\s]+@[^@\\s]+$"
+                  pattern: ^[^@\s]+@[^@\s]+$
                   type: string
                   x-kubernetes-validations:
                   - message: "emails: must be an email address"
@@ -257,7 +257,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -269,7 +269,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

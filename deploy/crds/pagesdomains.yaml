@@ -60,7 +60,7 @@ spec:
               name:
                 description: The full hostname, such as `docs.example.com`. If a Zone in another namespace covers it, its `allowedReferences` must allow it.
                 maxLength: 253
-                pattern: "^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z0-9][a-z0-9-]*[a-z0-9]$"
+                pattern: ^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z0-9][a-z0-9-]*[a-z0-9]$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which takes the site off the hostname, and leaves its CNAME record. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -130,7 +130,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -142,7 +142,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

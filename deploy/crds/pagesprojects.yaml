@@ -102,7 +102,7 @@ spec:
               name:
                 description: Name of the project, unique in the account.
                 maxLength: 58
-                pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
+                pattern: ^[a-z0-9]([a-z0-9-]*[a-z0-9])?$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys all its deployments and secrets, and frees its pages.dev name for anyone. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -154,7 +154,7 @@ spec:
                         name:
                           description: The name under which the code sees it.
                           maxLength: 256
-                          pattern: "^[^/~]+$"
+                          pattern: ^[^/~]+$
                           type: string
                           x-kubernetes-validations:
                           - message: "name: must be a name without / and ~"
@@ -264,7 +264,7 @@ spec:
                   compatibilityDate:
                     description: The version of the runtime's behaviour for Pages Functions, as YYYY-MM-DD.
                     maxLength: 10
-                    pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
+                    pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
                     type: string
                     x-kubernetes-validations:
                     - message: "compatibilityDate: must be a date as YYYY-MM-DD, such as 2025-09-01"
@@ -338,7 +338,7 @@ spec:
                         name:
                           description: The name under which the code sees it.
                           maxLength: 256
-                          pattern: "^[^/~]+$"
+                          pattern: ^[^/~]+$
                           type: string
                           x-kubernetes-validations:
                           - message: "name: must be a name without / and ~"
@@ -448,7 +448,7 @@ spec:
                   compatibilityDate:
                     description: The version of the runtime's behaviour for Pages Functions, as YYYY-MM-DD.
                     maxLength: 10
-                    pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
+                    pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
                     type: string
                     x-kubernetes-validations:
                     - message: "compatibilityDate: must be a date as YYYY-MM-DD, such as 2025-09-01"
@@ -623,7 +623,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -635,7 +635,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

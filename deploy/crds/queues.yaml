@@ -87,7 +87,7 @@ spec:
               name:
                 description: "Name of the queue, unique in the account: lowercase letters, digits and hyphens."
                 maxLength: 63
-                pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
+                pattern: ^[a-z0-9]([a-z0-9-]*[a-z0-9])?$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every message that has not been consumed. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -140,7 +140,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -152,7 +152,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

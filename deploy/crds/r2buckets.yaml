@@ -300,7 +300,7 @@ spec:
               name:
                 description: "Name of the bucket, unique in the account and jurisdiction: 3 to 63 lowercase letters, digits and hyphens."
                 maxLength: 63
-                pattern: "^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$"
+                pattern: ^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -369,7 +369,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -381,7 +381,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

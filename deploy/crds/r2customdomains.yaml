@@ -86,7 +86,7 @@ spec:
               domain:
                 description: "The full hostname, such as `media.example.com`, or the name of the zone. With `kflare.dev/adoption-policy: adopt-or-create`, it replaces an A, AAAA or CNAME record, which needs DNS: Edit."
                 maxLength: 253
-                pattern: "^[a-z0-9][a-z0-9_-]*(\\.[a-z0-9_-]+)+$"
+                pattern: ^[a-z0-9][a-z0-9_-]*(\.[a-z0-9_-]+)+$
                 type: string
                 x-kubernetes-validations:
                 - message: "domain: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes the domain's DNS record. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -119,7 +119,7 @@ spec:
                     description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and domain.
                     maxLength: 63
                     minLength: 1
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                     x-kubernetes-validations:
                     - message: "namespace: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes the domain's DNS record. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -186,7 +186,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -198,7 +198,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -68,7 +68,7 @@ spec:
               network:
                 description: The IPv4 or IPv6 network, such as `10.96.0.0/12`. If several routes contain an address, the smallest network wins.
                 maxLength: 49
-                pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
+                pattern: ^[0-9a-fA-F:.]+/[0-9]{1,3}$
                 type: string
                 x-kubernetes-validations:
                 - message: "network: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which sends the network's traffic to any broader route. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -152,7 +152,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -164,7 +164,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

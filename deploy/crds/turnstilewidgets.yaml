@@ -89,7 +89,7 @@ spec:
                   name:
                     description: Name of the Secret.
                     maxLength: 253
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
                     x-kubernetes-validations:
                     - message: "name: must be a Secret name of lowercase letters, digits, - and ."
@@ -101,7 +101,7 @@ spec:
                 description: Hostnames or IP addresses on which the widget works. A hostname includes its subdomains. The Free plan allows 10. An empty list allows any hostname, and needs an Enterprise plan.
                 items:
                   maxLength: 253
-                  pattern: "^([a-z0-9_-]+([.][a-z0-9_-]+)*|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)$"
+                  pattern: ^([a-z0-9_-]+([.][a-z0-9_-]+)*|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)$
                   type: string
                   x-kubernetes-validations:
                   - message: "domains: must be a lowercase hostname or an IP address, without a scheme, port, path or wildcard"
@@ -185,7 +185,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -197,7 +197,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

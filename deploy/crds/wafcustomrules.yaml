@@ -105,7 +105,7 @@ spec:
               id:
                 description: "For `execute`: ID of the zone's custom ruleset to run. kflare does not manage its rules."
                 maxLength: 32
-                pattern: "^[0-9a-f]{32}$"
+                pattern: ^[0-9a-f]{32}$
                 type: string
                 x-kubernetes-validations:
                 - message: "id: must be 32 lower-case hexadecimal digits"
@@ -206,7 +206,7 @@ spec:
                 additionalProperties:
                   items:
                     maxLength: 32
-                    pattern: "^[0-9a-f]{32}$"
+                    pattern: ^[0-9a-f]{32}$
                     type: string
                   maxItems: 1000
                   minItems: 1
@@ -227,7 +227,7 @@ spec:
                 description: "For `skip`: IDs of the rulesets to skip. For a managed ruleset, use a ManagedRulesetException."
                 items:
                   maxLength: 32
-                  pattern: "^[0-9a-f]{32}$"
+                  pattern: ^[0-9a-f]{32}$
                   type: string
                   x-kubernetes-validations:
                   - message: "rulesets: must be 32 lower-case hexadecimal digits"
@@ -338,7 +338,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -350,7 +350,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -60,7 +60,7 @@ spec:
               hostname:
                 description: "The full hostname, such as `app.example.com`, or the name of the zone. With `kflare.dev/adoption-policy: adopt-or-create`, it replaces an A, AAAA or CNAME record, which needs DNS: Edit."
                 maxLength: 253
-                pattern: "^[^\\s/:?#@*.]+\\.[^\\s/:?#@*]+$"
+                pattern: ^[^\s/:?#@*.]+\.[^\s/:?#@*]+$
                 type: string
                 x-kubernetes-validations:
                 - message: "hostname: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes the hostname's DNS record, but not its certificate. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -70,7 +70,7 @@ spec:
               workerName:
                 description: Name of a Worker that is deployed outside kflare, for example by Wrangler. It must not be managed by a WorkerScript in another namespace.
                 maxLength: 255
-                pattern: "^[a-z0-9_][a-z0-9_-]*$"
+                pattern: ^[a-z0-9_][a-z0-9_-]*$
                 type: string
                 x-kubernetes-validations:
                 - message: "workerName: must be the name of a Worker: lowercase letters, digits, _ and -"
@@ -101,7 +101,7 @@ spec:
                     description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and hostname.
                     maxLength: 63
                     minLength: 1
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                     x-kubernetes-validations:
                     - message: "namespace: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes the hostname's DNS record, but not its certificate. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -172,7 +172,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -184,7 +184,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -64,7 +64,7 @@ spec:
               pattern:
                 description: The URLs to match, such as `api.example.com/v1/*`. The host must be in the zone, and has no port. `*` is allowed at the start of the host and at the end of the path. With `http://` or `https://` in front, only that scheme matches.
                 maxLength: 1024
-                pattern: "^(https?://)?[^\\s/:?#@][^\\s/:?#@*]*(/\\S*)?$"
+                pattern: ^(https?://)?[^\s/:?#@][^\s/:?#@*]*(/\S*)?$
                 type: string
                 x-kubernetes-validations:
                 - message: "pattern: must be a hostname and a path, without a port and with any scheme in lowercase, such as api.example.com/v1/*"
@@ -74,7 +74,7 @@ spec:
               workerName:
                 description: Name of a Worker that is deployed outside kflare, for example by Wrangler. It must not be managed by a WorkerScript in another namespace.
                 maxLength: 255
-                pattern: "^[a-z0-9_][a-z0-9_-]*$"
+                pattern: ^[a-z0-9_][a-z0-9_-]*$
                 type: string
                 x-kubernetes-validations:
                 - message: "workerName: must be the name of a Worker: lowercase letters, digits, _ and -"
@@ -105,7 +105,7 @@ spec:
                     description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and hostname.
                     maxLength: 63
                     minLength: 1
-                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                     x-kubernetes-validations:
                     - message: "namespace: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -173,7 +173,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -185,7 +185,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -245,7 +245,7 @@ spec:
               compatibilityDate:
                 description: The version of the Workers runtime's behaviour, as YYYY-MM-DD. A new Worker without one gets the oldest.
                 maxLength: 10
-                pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
+                pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
                 type: string
                 x-kubernetes-validations:
                 - message: "compatibilityDate: must be a date as YYYY-MM-DD, such as 2025-09-01"
@@ -263,7 +263,7 @@ spec:
                 description: "Cron triggers in UTC, such as `*/5 * * * *`. They call the Worker's `scheduled` handler. If this has never been set, kflare leaves the triggers alone. Write weekdays as names, such as `MON-FRI`: unlike in a CronJob, 1 is Sunday, 7 is Saturday, and 0 is refused."
                 items:
                   maxLength: 1024
-                  pattern: "^ *\\S+( +\\S+){4} *$"
+                  pattern: ^ *\S+( +\S+){4} *$
                   type: string
                   x-kubernetes-validations:
                   - message: "crons: must be five fields separated by spaces, such as 0 0 * * *"
@@ -356,7 +356,7 @@ spec:
                           fromScript:
                             description: The other Worker. No other namespace may manage it.
                             maxLength: 255
-                            pattern: "^[a-z0-9_][a-z0-9_-]*$"
+                            pattern: ^[a-z0-9_][a-z0-9_-]*$
                             type: string
                           to:
                             description: Its name in this Worker.
@@ -384,7 +384,7 @@ spec:
                     key:
                       description: The ConfigMap key that holds the module.
                       maxLength: 253
-                      pattern: "^[-._a-zA-Z0-9]+$"
+                      pattern: ^[-._a-zA-Z0-9]+$
                       type: string
                     name:
                       description: The path under which the module is imported, such as `lib/math.js`. Defaults to the key.
@@ -414,7 +414,7 @@ spec:
               name:
                 description: "Name of the Worker, unique in the account: lowercase letters, digits, `_` and `-`."
                 maxLength: 255
-                pattern: "^[a-z0-9_][a-z0-9_-]*$"
+                pattern: ^[a-z0-9_][a-z0-9_-]*$
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
@@ -638,7 +638,7 @@ spec:
                       description: A CamelCase reason for the status.
                       maxLength: 1024
                       minLength: 1
-                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                       type: string
                     status:
                       description: The condition status.
@@ -650,7 +650,7 @@ spec:
                     type:
                       description: "The condition type: `Ready` or `Stalled`."
                       maxLength: 316
-                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                       type: string
                   required:
                   - lastTransitionTime

@@ -8,4 +8,4 @@ spec:
   accountRef:
     name: main
   name: ci
-  duration: "8760h"
+  duration: 8760h

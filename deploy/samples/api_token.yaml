@@ -30,4 +30,4 @@ spec:
     permissions:
     - DNS Write
     - Zone Read
-  duration: "2160h"
+  duration: 2160h

@@ -18,7 +18,7 @@ kind: CloudflareAccount
 metadata:
   name: main
 spec:
-  accountID: "0123456789abcdef0123456789abcdef"
+  accountID: 0123456789abcdef0123456789abcdef
   tokenSecretRef:
     name: cloudflare-token
     namespace: kflare-system

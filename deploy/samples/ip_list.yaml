@@ -10,6 +10,6 @@ spec:
   name: office
   description: Office networks
   items:
-  - ip: "192.0.2.0/24"
+  - ip: 192.0.2.0/24
     comment: Berlin
-  - ip: "2001:db8::/48"
+  - ip: 2001:db8::/48

@@ -9,4 +9,4 @@ spec:
     name: example-com
   description: Cloudflare Free Managed Ruleset
   expression: "true"
-  id: "77454fe2d30c4220b5701f6fdfb893ba"
+  id: 77454fe2d30c4220b5701f6fdfb893ba

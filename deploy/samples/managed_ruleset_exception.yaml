@@ -10,4 +10,4 @@ spec:
   description: Let our scanner through
   expression: ip.src eq 192.0.2.44
   rulesets:
-  - "77454fe2d30c4220b5701f6fdfb893ba"
+  - 77454fe2d30c4220b5701f6fdfb893ba

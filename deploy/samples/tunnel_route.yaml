@@ -8,6 +8,6 @@ spec:
   tunnelRef:
     name: edge
   comment: Services
-  network: "10.96.0.0/12"
+  network: 10.96.0.0/12
   virtualNetworkRef:
     name: staging

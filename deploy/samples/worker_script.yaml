@@ -64,7 +64,7 @@ spec:
     queueRef:
       name: jobs
   crons:
-  - "0 0 * * *"
+  - 0 0 * * *
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerScript

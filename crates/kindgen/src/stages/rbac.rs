@@ -247,6 +247,5 @@ pub(super) fn commented(key: &str, rules: &[AccessRule]) -> String {
 }
 
 fn list(items: &[String]) -> String {
-    let items: Vec<String> = items.iter().map(|item| yaml::scalar(item)).collect();
-    format!("[{}]", items.join(", "))
+    yaml::document(&serde_saphyr::FlowSeq(items)).trim_end().to_owned()
 }
