@@ -91,26 +91,12 @@ fn bounded(input: impl Read, path: &Path, budget: &mut Budget) -> Result<String,
     if budget.bytes > BYTES_MAX {
         return Err(ManifestError::TooLarge(path.to_owned()));
     }
-    let text = decoded(bytes);
+    // A byte order mark may also say UTF-16, which Windows PowerShell writes.
+    let text = encoding_rs::UTF_8.decode(&bytes).0.into_owned();
     // The YAML parser takes a NUL for the end of its input, and would drop the rest.
     match text.lines().position(|line| line.contains('\0')) {
         Some(lines_before) => Err(ManifestError::Encoding(name(path), lines_before + 1)),
         None => Ok(text),
-    }
-}
-
-/// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. Invalid bytes become U+FFFD.
-fn decoded(bytes: Vec<u8>) -> String {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&Vec::from_iter(rest.as_chunks().0.iter().copied().map(unit)))
-    };
-    match bytes.as_slice() {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] => String::from_utf8_lossy(rest).into_owned(),
-        _ => {
-            String::from_utf8(bytes).unwrap_or_else(|it| String::from_utf8_lossy(it.as_bytes()).into_owned())
-        }
     }
 }
 
