@@ -23,7 +23,8 @@ pub(super) struct Budget {
     nodes: usize,
     objects: usize,
     copied: usize,
-    reread: usize,
+    /// The bytes that were parsed again to tolerate a slip. They may cost as much as the largest input.
+    pub(super) reread: usize,
 }
 
 /// A limit that the input exceeds.
@@ -46,12 +47,6 @@ impl Budget {
     pub(super) fn node(&mut self, depth: usize) -> Result<(), Exceeded> {
         spend(&mut self.nodes, 1, NODES_MAX, Exceeded::Nodes)?;
         if depth > DEPTH_MAX { Err(Exceeded::Depth) } else { Ok(()) }
-    }
-
-    /// Counts a document that is parsed again. Returns false once that has cost as much as the largest input.
-    pub(super) fn may_reread(&mut self, bytes: usize) -> bool {
-        self.reread += bytes;
-        self.reread <= BYTES_MAX
     }
 
     pub(super) fn object(&mut self) -> Result<(), Exceeded> {

@@ -1,15 +1,14 @@
 //! Builds the value of one YAML document from the parser's events, as kubectl does: the last of two equal keys wins, a
 //! merge key overrides the keys before it, and keys are converted to strings.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use base64::Engine as _;
-use plan::model::yaml::{Mistake, respelled, syntax_mistake};
+use plan::model::yaml::{Mistake, parse_like_go};
 use serde_json::{Map, Value};
 use serde_saphyr::granit_parser::{ErrorKind, Event, Parser, ScalarStyle, ScanError, StrInput, Tag};
 
-use super::budget::{Budget, Exceeded};
+use super::budget::{BYTES_MAX, Budget, Exceeded};
 use super::scalar;
 use crate::output::terminal;
 
@@ -33,25 +32,30 @@ pub(super) type Parsed = (Value, Vec<LineMessage>);
 
 /// Parses one document. Like kubectl, it ignores whatever follows an end marker (`...`).
 pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessage> {
-    let mut text = Cow::Borrowed(text);
-    loop {
-        let mut spent = budget.clone();
-        let error = {
-            let (parser, anchors) = (Parser::new_from_str(&text), BTreeMap::new());
-            let mut builder =
-                Builder { text: &text, parser, budget: &mut spent, anchors, warnings: Vec::new(), line: 1 };
-            match builder.next_value(0) {
-                Err(Problem::Syntax(error)) => error,
-                Err(Problem::Other(said)) => return Err(LineMessage { line: Some(builder.line), said }),
-                Ok(value) => {
-                    budget.clone_from(builder.budget);
-                    return Ok((value, builder.warnings));
-                }
+    let mut allowance = BYTES_MAX - budget.reread;
+    let parsed = parse_like_go(text, &mut allowance, |text| {
+        let (parser, anchors, mut spent) = (Parser::new_from_str(text), BTreeMap::new(), budget.clone());
+        let mut builder =
+            Builder { text, parser, budget: &mut spent, anchors, warnings: Vec::new(), line: 1 };
+        let (line, said) = match builder.next_value(0) {
+            Ok(value) => {
+                budget.clone_from(builder.budget);
+                return Ok(Ok((value, builder.warnings)));
             }
+            Err(Problem::Syntax(error)) if matches!(error.kind(), ErrorKind::RecursionLimitExceeded) => {
+                (error.marker().line(), Exceeded::Depth.to_string())
+            }
+            Err(Problem::Syntax(error)) => return Err(error),
+            Err(Problem::Other(said)) => (builder.line, said),
         };
-        let again = respelled(&text, &error).filter(|it| budget.may_reread(it.len()));
-        text = again.ok_or_else(|| syntax(&text, &error))?.into();
-    }
+        Ok(Err(LineMessage { line: Some(line), said }))
+    });
+    budget.reread = BYTES_MAX - allowance;
+    let explain = |Mistake { line, problem }| LineMessage {
+        line: Some(line),
+        said: format!("invalid YAML: {problem}"),
+    };
+    parsed.map_err(explain)?.1
 }
 
 enum Problem {
@@ -240,16 +244,6 @@ pub(super) fn lines_of_items(text: &str) -> Vec<usize> {
         }
     }
     lines
-}
-
-/// Explains a parser error.
-fn syntax(text: &str, error: &ScanError) -> LineMessage {
-    let Mistake { line, problem } = syntax_mistake(text, error);
-    let said = match error.kind() {
-        ErrorKind::RecursionLimitExceeded => Exceeded::Depth.to_string(),
-        _ => format!("invalid YAML: {problem}"),
-    };
-    LineMessage { line: Some(line), said }
 }
 
 fn quoted(text: &str) -> String {

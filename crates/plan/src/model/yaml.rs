@@ -110,21 +110,36 @@ pub(crate) fn blank_keys(text: &str) -> Vec<BlankKey> {
 
 /// Returns a text without syntax errors that means the same to Go's parser.
 fn well_formed(text: &str) -> Result<Cow<'_, str>, Mistake> {
-    let mut text = Cow::Borrowed(text.strip_prefix('\u{feff}').unwrap_or(text));
-    let mut respellings = 0;
+    let (text, mut allowance) =
+        (text.strip_prefix('\u{feff}').unwrap_or(text), text.len() * YAML_RESPELLINGS_MAX);
+    let check = |text: &str| Parser::new_from_str(text).try_for_each(|event| event.map(drop));
+    parse_like_go(text, &mut allowance, check).map(|(text, ())| text)
+}
+
+/// Runs `parse`, and again after correcting each slip that Go's parser tolerates. Returns the corrected text with the result.
+/// Each repetition takes the text's length from `allowance`.
+///
+/// # Errors
+/// Returns the first syntax error that cannot be corrected within the allowance.
+pub fn parse_like_go<'t, T>(
+    text: &'t str,
+    allowance: &mut usize,
+    mut parse: impl FnMut(&str) -> Result<T, ScanError>,
+) -> Result<(Cow<'t, str>, T), Mistake> {
+    let mut text = Cow::Borrowed(text);
     loop {
-        let Some(error) = Parser::new_from_str(&text).find_map(Result::err) else { return Ok(text) };
-        match respelled(&text, &error) {
-            Some(corrected) if respellings < YAML_RESPELLINGS_MAX => text = corrected.into(),
-            _ => return Err(syntax_mistake(&text, &error)),
-        }
-        respellings += 1;
+        let error = match parse(&text) {
+            Ok(parsed) => return Ok((text, parsed)),
+            Err(error) => error,
+        };
+        let corrected = respelled(&text, &error).zip(allowance.checked_sub(text.len()));
+        let (corrected, left) = corrected.ok_or_else(|| syntax_mistake(&text, &error))?;
+        (text, *allowance) = (corrected.into(), left);
     }
 }
 
 /// Corrects the place of an error that Go's parser tolerates: a comment without a space before it, or the escape `\'`.
-#[must_use]
-pub fn respelled(text: &str, error: &ScanError) -> Option<String> {
+fn respelled(text: &str, error: &ScanError) -> Option<String> {
     let (before, rest) = text.split_at_checked(error.marker().byte_offset()?)?;
     match error.kind() {
         ErrorKind::CommentNotSeparated if rest.starts_with('#') && !before.ends_with(' ') => {
@@ -140,8 +155,7 @@ pub fn respelled(text: &str, error: &ScanError) -> Option<String> {
 }
 
 /// Explains a syntax error.
-#[must_use]
-pub fn syntax_mistake(text: &str, error: &ScanError) -> Mistake {
+fn syntax_mistake(text: &str, error: &ScanError) -> Mistake {
     let mut line = error.marker().line();
     // The parser takes these mistakes for part of a word, and often fails only a line or two later.
     let lines = Vec::from_iter(text.lines().take(line).enumerate());
