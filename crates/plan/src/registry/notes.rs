@@ -21,6 +21,40 @@ pub(crate) enum Note {
     StandbyTunnel = 6,
 }
 
+/// What an [`Entry`] says, which its flags and its `name` encode.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Meaning {
+    /// Routes manage the object, on the tunnel with this short hash.
+    Route { tunnel: u32 },
+    /// A resource manages the object.
+    Resource,
+    /// A note about the object, with its value.
+    Note(Note, u64),
+    /// Routes or a resource only rely on the object.
+    Reference,
+}
+
+impl Entry {
+    pub(super) fn meaning(&self) -> Meaning {
+        use Note::{Adoption, MissingLogin, MissingService, OwnTunnel, ServingTunnel, StandbyTunnel};
+        let notes = [OwnTunnel, ServingTunnel, Adoption, MissingService, MissingLogin, StandbyTunnel];
+        match (self.is_route, self.manages(), notes.into_iter().find(|note| *note as u32 == self.name)) {
+            (true, true, _) => Meaning::Route { tunnel: self.name },
+            (false, true, _) => Meaning::Resource,
+            (false, false, Some(note)) => Meaning::Note(note, self.holder),
+            (true, false, _) | (false, false, None) => Meaning::Reference,
+        }
+    }
+
+    /// Returns its value if it is this note.
+    fn value_of(&self, note: Note) -> Option<u64> {
+        match self.meaning() {
+            Meaning::Note(found, value) if found == note => Some(value),
+            _ => None,
+        }
+    }
+}
+
 impl Registry {
     fn about(&self, topic: &str, object: u64) -> u64 {
         self.hash(&[topic, &format!("{object:016x}")])
@@ -50,13 +84,12 @@ impl Registry {
         note: Note,
     ) -> impl Iterator<Item = u64> + use<'c> {
         let entries = cluster.entries_for(self.target_notes(object));
-        entries.filter(move |entry| entry.name == note as u32).map(|entry| entry.holder)
+        entries.filter_map(move |entry| entry.value_of(note))
     }
 
     /// Returns the values of this cluster's notes of one type, about all objects.
     pub(crate) fn all_noted(&self, note: Note) -> impl Iterator<Item = u64> {
-        let notes = self.own_entries().filter(|entry| !entry.manages() && !entry.is_route);
-        notes.filter(move |entry| entry.name == note as u32).map(|entry| entry.holder)
+        self.own_entries().filter_map(move |entry| entry.value_of(note))
     }
 
     /// Returns the hash which says that a tunnel got its traffic although this rule had no backend.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::notes::Meaning;
 use super::{Cluster, Entry, Note, Registry};
 
 impl Registry {
@@ -12,7 +13,9 @@ impl Registry {
     /// Returns true if a peer with a higher priority holds a route's host on another tunnel than the one with this ID.
     pub(crate) fn is_outranked_at(&self, host: u64, tunnel: &str) -> bool {
         let mut entries = self.higher_peers().flat_map(|peer| peer.entries_for(host));
-        entries.any(|entry| entry.is_route && entry.manages() && entry.name != self.name(tunnel))
+        entries.any(
+            |entry| matches!(entry.meaning(), Meaning::Route { tunnel: other } if other != self.name(tunnel)),
+        )
     }
 
     /// Counts the objects of resources that point at this cluster's tunnel, although a peer with a higher priority has another
@@ -20,11 +23,12 @@ impl Registry {
     #[must_use]
     pub fn objects_on_standby(&self) -> usize {
         let mut objects = BTreeSet::new();
-        for peer in self.higher_peers() {
-            let is_its_tunnel =
-                |note: &&Entry| peer.entries.contains(&Entry { name: Note::OwnTunnel as u32, ..**note });
-            let standbys = self.own_entries().filter(|entry| is_note(entry, Note::StandbyTunnel));
-            objects.extend(standbys.filter(is_its_tunnel).map(|note| note.object));
+        for own in self.own_entries() {
+            let Meaning::Note(Note::StandbyTunnel, tunnel) = own.meaning() else { continue };
+            let mut theirs = self.higher_peers().flat_map(|peer| peer.entries_for(own.object));
+            if theirs.any(|entry| entry.meaning() == Meaning::Note(Note::OwnTunnel, tunnel)) {
+                objects.insert(own.object);
+            }
         }
         objects.len()
     }
@@ -32,14 +36,10 @@ impl Registry {
     /// Says what it risks if a running peer with the same priority holds a host on another tunnel.
     #[must_use]
     pub fn equal_priority_warning(&self) -> Option<String> {
-        let has_other_tunnel = |own: &Entry, theirs: &Entry| {
-            if own.is_route && theirs.is_route {
-                own.manages() && theirs.manages() && own.name != theirs.name
-            } else {
-                is_note(own, Note::OwnTunnel)
-                    && is_note(theirs, Note::OwnTunnel)
-                    && own.holder != theirs.holder
-            }
+        let has_other_tunnel = |own: &Entry, theirs: &Entry| match (own.meaning(), theirs.meaning()) {
+            (Meaning::Route { tunnel: own }, Meaning::Route { tunnel: theirs }) => own != theirs,
+            (Meaning::Note(Note::OwnTunnel, own), Meaning::Note(Note::OwnTunnel, theirs)) => own != theirs,
+            _ => false,
         };
         let is_standby_or_primary = |peer: &&Cluster| {
             self.own_entries()
@@ -53,8 +53,4 @@ impl Registry {
             peer.name
         ))
     }
-}
-
-fn is_note(entry: &Entry, note: Note) -> bool {
-    !entry.is_route && !entry.manages() && entry.name == note as u32
 }
