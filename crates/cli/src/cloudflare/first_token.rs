@@ -5,7 +5,7 @@
 use cf_api::error::Class;
 use cf_api::request::{Method, Request};
 use kinds::json::as_text;
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
 use kinds::table::{GrantedOn, Permission};
 use operator::reader::Reader;
 use plan::model::{ReadFault, unexpected_response};
@@ -104,7 +104,7 @@ pub(crate) async fn probe(reader: &Reader, account: &str, zones: &[Value]) -> Re
     if !matches!(judge(reader.one(&get("/accounts/{id}", &[account])?).await)?, Read::Allowed(_)) {
         missing.push(ACCOUNT);
     }
-    let tunnels = match judge(list(reader, PARAMETERS_KIND, account).await)? {
+    let tunnels = match judge(list(reader, TUNNEL_KIND, account).await)? {
         Read::Allowed(tunnels) => tunnels,
         Read::Refused | Read::NoZeroTrust => {
             missing.push(TUNNEL);

@@ -6,7 +6,7 @@ use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kinds::json::as_text;
-use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
+use kinds::names::routing::{PUBLISHER_KIND, TUNNEL_KIND};
 use kinds::{Key, Kind, Resource, names};
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, ResourceExt};
@@ -139,7 +139,7 @@ impl Snapshot {
     /// Also reads what shows whether routes work: connectors, endpoints, Events and published objects.
     pub(crate) async fn with_health(mut self, client: &Client, server: &str) -> Result<Self, ClusterError> {
         let (lease, watched) = (&self.installation.lease, &self.installation.config.scope.namespaces);
-        let tunnels = self.objects.keys().filter(|(kind, _)| *kind == PARAMETERS_KIND).map(|(_, key)| key);
+        let tunnels = self.objects.keys().filter(|(kind, _)| *kind == TUNNEL_KIND).map(|(_, key)| key);
         let with_connector = tunnels.chain([lease]).map(|it| it.namespace.to_string()).collect();
         let found = list(&apis::<Deployment>(client, &with_connector), server, "deployments").await;
         self.deployments = noted(&mut self.unread, DEPLOYMENT, found)?.iter().map(|it| json!(it)).collect();
@@ -256,7 +256,7 @@ impl Snapshot {
         let metadata = &deployment["metadata"];
         let name = as_text(&metadata["name"]).strip_suffix(names::connector::SUFFIX);
         let tunnel =
-            name.and_then(|name| self.get(PARAMETERS_KIND, &Key::new(as_text(&metadata["namespace"]), name)));
+            name.and_then(|name| self.get(TUNNEL_KIND, &Key::new(as_text(&metadata["namespace"]), name)));
         let mut warnings = Vec::new();
         // While a Tunnel is paused, the operator may not update what the Deployment records.
         if !tunnel.is_some_and(is_paused) {

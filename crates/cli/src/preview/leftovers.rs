@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context;
 use jiff::Timestamp;
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, TUNNEL_DOMAIN};
+use kinds::names::routing::{APPLICATION_KIND, TUNNEL_DOMAIN, TUNNEL_KIND};
 use kinds::names::{DELETION_POLICY, is_login};
 use kinds::{Key, Resource};
 use kube::Client;
@@ -21,7 +21,7 @@ use plan::{Act, MemberId, RouteKey};
 
 use super::inventory::Inventory;
 use super::routes::{self, RoutingPlan};
-use super::routing_objects::{Live, Overlaid, all_routes};
+use super::routing_objects::{Live, PlannedRoutes, all_routes};
 use crate::cluster::{ClusterError, Gateways};
 use crate::output::{ProgressHandle, Style};
 
@@ -89,7 +89,7 @@ pub(crate) async fn leaving(
         Coverage::AllTunnels => resources(cluster, config).await?,
         Coverage::DefaultTunnel => World { complete: true, ..World::default() },
     };
-    let tunnels = world.objects.iter().filter(|(kind, _)| kind.name == PARAMETERS_KIND);
+    let tunnels = world.objects.iter().filter(|(kind, _)| kind.name == TUNNEL_KIND);
     let tunnels: BTreeMap<_, _> = tunnels.map(|(_, tunnel)| (tunnel.key(), tunnel.clone())).collect();
     let own = topology
         .gateways()
@@ -129,7 +129,7 @@ fn logins(world: &World) -> Vec<Resource> {
 }
 
 /// The Gateways of routes that stay, such as paused ones. Those may get their hosts from a listener.
-fn needed_gateways(laid: &Overlaid, routes: &Routes) -> BTreeSet<Key> {
+fn needed_gateways(laid: &PlannedRoutes, routes: &Routes) -> BTreeSet<Key> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
     let staying: BTreeSet<_> =
         exposed.filter(|entry| entry.standing != RouteState::Going).map(|entry| &entry.route.key).collect();
@@ -174,7 +174,7 @@ pub(crate) async fn has_finalizers(
 }
 
 fn prepared<'l>(
-    laid: &'l Overlaid,
+    laid: &'l PlannedRoutes,
     routing: &RoutingConfig,
 ) -> impl Iterator<Item = (&'static RouteSource, &'l Resource)> {
     all_routes(&laid.objects).filter(|(source, route)| source.is_prepared(route, &routing.sources))
@@ -185,12 +185,13 @@ async fn covered<'c>(
     Cluster { client, server }: Cluster<'_>,
     config: &'c Config,
     coverage: Coverage,
-) -> anyhow::Result<(Overlaid, &'c RoutingConfig)> {
+) -> anyhow::Result<(PlannedRoutes, &'c RoutingConfig)> {
     let (routing, namespaces) =
         (config.routing.as_ref().context("no Ingress is served")?, &config.scope.namespaces);
     let live = Live::read(client, server, namespaces, &ProgressHandle::default()).await?;
     let gateways = Gateways::read(client, server, namespaces, Some(routing)).await?;
-    let mut laid = Overlaid::over(live.with(gateways.for_uninstall(coverage == Coverage::DefaultTunnel)?));
+    let mut laid =
+        PlannedRoutes::over(live.with(gateways.for_uninstall(coverage == Coverage::DefaultTunnel)?));
     if coverage == Coverage::DefaultTunnel {
         keep_default_tunnel(&mut laid, routing);
     }
@@ -199,7 +200,7 @@ async fn covered<'c>(
 
 /// Treats every Gateway, and every other route with kflare's finalizer, as being deleted. Other Ingresses are dropped.
 /// Other HTTPRoutes stay, because they name the hosts of published Gateways.
-fn delete_routes(laid: &mut Overlaid, routing: &RoutingConfig, now: Timestamp, keeps_records: bool) {
+fn delete_routes(laid: &mut PlannedRoutes, routing: &RoutingConfig, now: Timestamp, keeps_records: bool) {
     laid.objects.retain(|(kind, _), object| {
         let Some(source) = RouteSource::of(kind) else { return true };
         if *kind != GATEWAY.kind && !source.is_prepared(object, &routing.sources) {
@@ -215,7 +216,7 @@ fn delete_routes(laid: &mut Overlaid, routing: &RoutingConfig, now: Timestamp, k
 
 /// Drops the routes that another operator may serve: those whose class refers to a Tunnel, and Ingresses of another
 /// class that have a tunnel's address.
-fn keep_default_tunnel(laid: &mut Overlaid, routing: &RoutingConfig) {
+fn keep_default_tunnel(laid: &mut PlannedRoutes, routing: &RoutingConfig) {
     let topology = Topology::of(routing, &laid.objects);
     drop_gateways(laid, &topology.gateways_through(|it| matches!(it, Selection::Tunnel(_))));
     laid.objects.retain(|(kind, _), route| {
@@ -232,7 +233,7 @@ fn keep_default_tunnel(laid: &mut Overlaid, routing: &RoutingConfig) {
 }
 
 /// Drops these Gateways and their HTTPRoutes.
-fn drop_gateways(laid: &mut Overlaid, gateways: &BTreeSet<Key>) {
+fn drop_gateways(laid: &mut PlannedRoutes, gateways: &BTreeSet<Key>) {
     laid.objects.retain(|(kind, key), object| match RouteSource::of(kind) {
         _ if *kind == GATEWAY.kind => !gateways.contains(key),
         source => source.is_none_or(|it| (it.references)(object, GATEWAY).is_disjoint(gateways)),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::names::gateway::{GROUP, PUBLISH_THROUGH};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::cache::object::{self, Object};
@@ -89,7 +89,7 @@ impl Live {
 
 /// The cluster's routes, classes and Services after the manifests are applied or deleted.
 #[derive(Debug, Default)]
-pub(crate) struct Overlaid {
+pub(crate) struct PlannedRoutes {
     live: Live,
     pub(crate) objects: Objects,
     /// The objects whose status is outdated, because they are new, or their spec or their Namespace's labels change.
@@ -103,7 +103,7 @@ pub(crate) struct Overlaid {
     service_users: BTreeMap<Key, BTreeSet<(&'static str, Key)>>,
 }
 
-impl Overlaid {
+impl PlannedRoutes {
     /// Starts from the cluster's objects.
     pub(crate) fn over(live: Live) -> Self {
         let objects = resources(&live.objects);
@@ -184,7 +184,7 @@ impl Overlaid {
         }
         let is_edited = self.objects.get(&name).is_none_or(|before| is_edit(before, &resource));
         self.insert(name, resource);
-        self.name(of, &key, &manifest.location, is_edited);
+        self.record_as_affected(of, &key, &manifest.location, is_edited);
     }
 
     /// Deletes an object, or sets its deletion timestamp if it has finalizers. Returns whether it existed.
@@ -200,7 +200,7 @@ impl Overlaid {
         } else {
             resource.metadata.deletion_timestamp.get_or_insert(now);
         }
-        self.name(of, key, location, is_edited);
+        self.record_as_affected(of, key, location, is_edited);
         true
     }
 
@@ -235,7 +235,7 @@ impl Overlaid {
 
     /// Records the routes that a manifest affects: the object itself, those that depend on it, and the Gateways that
     /// publish it.
-    fn name(&mut self, of: Watched, key: &Key, location: &Location, is_edited: bool) {
+    fn record_as_affected(&mut self, of: Watched, key: &Key, location: &Location, is_edited: bool) {
         let own = RouteSource::of(of.kind).map(|source| source.key(key.clone()));
         self.named.extend(own.clone().map(|route| (route, location.clone())));
         let mut affected =
@@ -290,7 +290,7 @@ impl Overlaid {
         let routes =
             self.objects.keys().filter(|(kind, key)| *kind == HTTP_ROUTE.kind && key.namespace == namespace);
         for name in routes.cloned().collect::<Vec<_>>() {
-            self.name(HTTP_ROUTE, &name.1, location, true);
+            self.record_as_affected(HTTP_ROUTE, &name.1, location, true);
             self.changed.insert(name);
         }
     }
@@ -331,7 +331,7 @@ impl Overlaid {
     ) -> BTreeSet<MemberId> {
         let named = Topology::of(ingress, &self.objects).tunnels();
         let is_to_come = |(kind, object): &&(&'static Kind, Resource)| {
-            kind.name == PARAMETERS_KIND && named.contains(&object.key()) && kind.shown_id(object).is_none()
+            kind.name == TUNNEL_KIND && named.contains(&object.key()) && kind.shown_id(object).is_none()
         };
         objects.iter().filter(is_to_come).map(|(kind, object)| MemberId::new(kind, object.key())).collect()
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use kinds::Key;
 use kinds::json::as_text;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use plan::MemberId;
 use plan::connector::{self, Location};
 use plan::routing::index::TunnelSource;
@@ -25,7 +25,7 @@ pub(crate) fn declared(snapshot: &Snapshot) -> Declared {
     let resources = snapshot.objects.iter().filter_map(|((kind, key), resource)| {
         ResourceFacts::of(kinds::kind(kind)?, key, resource).map(Arc::new)
     });
-    let tunnels = snapshot.all(PARAMETERS_KIND).map(|tunnel| TunnelSource::Tunnel(tunnel.key()));
+    let tunnels = snapshot.all(TUNNEL_KIND).map(|tunnel| TunnelSource::Tunnel(tunnel.key()));
     let connectors = tunnels.chain([TunnelSource::Default]).map(|source| {
         let connector = connector(snapshot, &source);
         (source, connector)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use plan::model::resources::{account_kind, zone_kind};
 use plan::routing::index::TunnelSource;
@@ -28,7 +28,7 @@ pub(crate) fn of(snapshot: &Snapshot, facts: &Facts) -> Vec<Node> {
     let mut roots = Vec::from_iter(stopped);
     roots.extend(grouped(nodes(snapshot, facts, &children, None)));
     let name = tunnel_link(facts, &TunnelSource::Default).name;
-    let mut default = leaf(PARAMETERS_KIND, name, State::Unchecked.because(""));
+    let mut default = leaf(TUNNEL_KIND, name, State::Unchecked.because(""));
     let is_used = add_connector(facts, &mut default, &TunnelSource::Default);
     roots.extend((is_used || snapshot.routing().is_some_and(|it| it.flags.is_some())).then_some(default));
     roots
@@ -39,7 +39,7 @@ fn leaf(kind: &'static str, name: String, health: Health) -> Node {
 }
 
 fn is_always_shown(kind: &str) -> bool {
-    [account_kind(), zone_kind(), PARAMETERS_KIND].contains(&kind)
+    [account_kind(), zone_kind(), TUNNEL_KIND].contains(&kind)
 }
 
 fn nodes(
@@ -65,7 +65,7 @@ fn nodes(
             }
         }
         node.children = grouped(node.children);
-        if kind == PARAMETERS_KIND {
+        if kind == TUNNEL_KIND {
             add_connector(facts, &mut node, &TunnelSource::Tunnel(resource.key()));
         }
         node

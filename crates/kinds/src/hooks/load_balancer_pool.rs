@@ -8,7 +8,7 @@ use crate::export::{Export, Exported};
 use crate::generated::load_balancer_pool::KIND;
 use crate::json::{as_items, items, put, text, without, without_nulls};
 use crate::limits::HEALTH_RECHECK;
-use crate::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
+use crate::names::routing::{TUNNEL_DOMAIN, TUNNEL_KIND};
 use crate::table::hooks::Change;
 use crate::table::{Hooks, Parents, SpecError};
 
@@ -43,7 +43,7 @@ pub(super) fn record_health(status: &mut Value, is_healthy: Option<bool>) {
 /// Returns the ID of the tunnel that an item of a list names, if it is known. `place` is the item's path in the spec.
 pub(super) fn tunnel_id<'a>(item: &'a Value, place: &str, parents: &Parents<'a>) -> Option<&'a str> {
     let referenced =
-        || crate::kind(PARAMETERS_KIND)?.shown_id(parents.get(format!("{place}.tunnelRef").as_str())?);
+        || crate::kind(TUNNEL_KIND)?.shown_id(parents.get(format!("{place}.tunnelRef").as_str())?);
     item["tunnelID"].as_str().or_else(referenced)
 }
 
@@ -120,7 +120,7 @@ fn preserve(body: &mut Value, pool: &Value) {
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let Some(mut exported) = derived::export(wire, export)? else { return Ok(None) };
     let origin = |origin: &Value| {
-        let tunnel = pool_tunnels::tunnel_of(origin).and_then(|id| export.reference(PARAMETERS_KIND, &id));
+        let tunnel = pool_tunnels::tunnel_of(origin).and_then(|id| export.reference(TUNNEL_KIND, &id));
         without_nulls(json!({
             "name": origin["name"],
             "address": origin["address"].as_str().filter(|_| tunnel.is_none()),

@@ -10,7 +10,7 @@ use super::load_balancer_pool::tunnel_id;
 use crate::export::{Export, Exported};
 use crate::generated::notification_policy::KIND;
 use crate::json::{as_items, as_text, items, put, sorted_texts, text};
-use crate::names::routing::{PARAMETERS_KIND, POOL_KIND};
+use crate::names::routing::{POOL_KIND, TUNNEL_KIND};
 use crate::table::{Hooks, Parents, SpecError, invalid};
 
 pub(crate) static HOOKS: Hooks = hooks! {
@@ -21,7 +21,7 @@ pub(crate) static HOOKS: Hooks = hooks! {
 
 /// The lists of references that add to a filter: the spec field, the reference in its items, its kind, and the filter.
 const FILTERED: [[&str; 4]; 3] = [
-    ["tunnels", "tunnelRef", PARAMETERS_KIND, "tunnel_id"],
+    ["tunnels", "tunnelRef", TUNNEL_KIND, "tunnel_id"],
     ["healthChecks", "healthCheckRef", "HealthCheck", "health_check_id"],
     ["pools", "poolRef", POOL_KIND, "pool_id"],
 ];

@@ -8,8 +8,8 @@ pub const PUBLISHER_KIND: &str = "DNSPublisher";
 pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
 /// The kind that can make a zone redirect to HTTPS.
 pub const SETTINGS_KIND: &str = "ZoneSettings";
-/// The kind that an IngressClass may reference in `spec.parameters`.
-pub const PARAMETERS_KIND: &str = "Tunnel";
+/// The kind of a tunnel, which an IngressClass may reference in `spec.parameters`.
+pub const TUNNEL_KIND: &str = "Tunnel";
 /// The kind that answers for a host in place of its records.
 pub const BALANCER_KIND: &str = "LoadBalancer";
 /// The kind that holds the origins of a load balancer.

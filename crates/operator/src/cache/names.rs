@@ -1,7 +1,7 @@
 //! Connects the resources that use a Cloudflare object by its plain name with those that describe that object.
 
 use kinds::json::{items, text};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
 
@@ -44,10 +44,10 @@ impl Cache {
     /// Returns the resources that name the tunnel of a Tunnel resource which has just got it.
     pub(crate) fn naming_new_tunnel(&self, change: &Change) -> Vec<MemberId> {
         let claim = |seen: &Option<ObjectSummary>| seen.as_ref()?.claim.clone();
-        if change.member.kind != PARAMETERS_KIND || claim(&change.before) == claim(&change.after) {
+        if change.member.kind != TUNNEL_KIND || claim(&change.before) == claim(&change.after) {
             return Vec::new();
         }
-        let tunnel = self.get(PARAMETERS_KIND, &change.member.key);
+        let tunnel = self.get(TUNNEL_KIND, &change.member.key);
         tunnel.found().map(|tunnel| self.naming_tunnel(text(&tunnel.spec, "name"))).unwrap_or_default()
     }
 

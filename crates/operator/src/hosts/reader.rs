@@ -7,7 +7,7 @@ use cf_api::error::{ApiError, Class as ErrorClass};
 use cf_api::token::Secret;
 use kinds::Key;
 use kinds::names::routing::{
-    APPLICATION_KIND, BUCKET_KIND, PAGES_KIND, PARAMETERS_KIND, POOL_KIND, PUBLISHER_KIND, WORKER_KIND,
+    APPLICATION_KIND, BUCKET_KIND, PAGES_KIND, POOL_KIND, PUBLISHER_KIND, TUNNEL_KIND, WORKER_KIND,
 };
 use plan::model::{CredId, MemberId, Read, ReadFault, ReadResponse, ReadTarget, unexpected_response};
 use plan::routing::model::{DefaultTunnelAccess, RoutingConfig, account_kind, zone_kind};
@@ -19,7 +19,7 @@ use crate::cloudflare::{CallError, CallOptions, pages};
 use crate::credentials::{Tokens, flag_token};
 use crate::reconcile::Context;
 use crate::reconcile::gather::{self, AccessSource};
-use crate::reconcile::overlay::Overlay;
+use crate::reconcile::overlay::SimulatedWrites;
 use crate::state::{Shared, State};
 use crate::timings::deadline::{Parked, ReconcileTimer};
 
@@ -32,9 +32,9 @@ pub(crate) enum View<'v> {
     /// The present one, with calls of this class.
     Present(Class),
     /// The one that a dry run has started from.
-    Before(&'v Overlay),
+    Before(&'v SimulatedWrites),
     /// That one with the dry run's writes.
-    After(&'v Overlay),
+    After(&'v SimulatedWrites),
 }
 
 /// Reads the way of some hosts.
@@ -234,7 +234,7 @@ impl<'c> HostReader<'c> {
         &self,
         live_read: &LiveRead,
         position: usize,
-        (overlay, has_writes): (&Overlay, bool),
+        (overlay, has_writes): (&SimulatedWrites, bool),
         live: &mut Live,
     ) -> Result<(), ReadFault> {
         let ((cred, token), place) = (&self.tokens[position], live_read.collection());
@@ -280,7 +280,7 @@ fn is_refused(error: &ApiError) -> bool {
 fn sources(state: &State, routing: Option<&RoutingConfig>) -> Vec<Result<(TokenSource, Credential), String>> {
     let cache = &state.cache;
     let mut accounts: BTreeMap<Key, Credential> = BTreeMap::new();
-    for kind in [zone_kind(), PUBLISHER_KIND, PARAMETERS_KIND, APPLICATION_KIND, POOL_KIND] {
+    for kind in [zone_kind(), PUBLISHER_KIND, TUNNEL_KIND, APPLICATION_KIND, POOL_KIND] {
         for member in cache.all(kind) {
             let id = cache.external_id(kind, &member.key).map(str::to_owned);
             // A resource that was never written may be one that its account refuses. A Zone that has lost its zone was not.
@@ -290,7 +290,7 @@ fn sources(state: &State, routing: Option<&RoutingConfig>) -> Vec<Result<(TokenS
             let Some(account) = has_object.then(|| cache.account_of(&member)).flatten() else { continue };
             let used = accounts.entry(account).or_default();
             match (kind, id) {
-                (PARAMETERS_KIND, Some(id)) => drop(used.tunnels.insert(id)),
+                (TUNNEL_KIND, Some(id)) => drop(used.tunnels.insert(id)),
                 (APPLICATION_KIND, Some(id)) => {
                     let zone = cache.references(&member).iter().find(|(kind, _)| *kind == zone_kind());
                     let zone = zone.and_then(|(kind, key)| cache.external_id(kind, key));

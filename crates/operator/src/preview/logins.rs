@@ -11,7 +11,7 @@ use super::{World, context, shared};
 use crate::cloudflare::transport::Transport;
 use crate::config::Config;
 use crate::hosts::reader::{HostReader, View};
-use crate::reconcile::overlay::Overlay;
+use crate::reconcile::overlay::SimulatedWrites;
 
 /// The user's own token.
 pub struct GivenToken {
@@ -29,7 +29,7 @@ pub async fn read_logins(
     facts: &Facts,
     given: Option<&GivenToken>,
 ) -> Live {
-    let (overlay, shared) = (Overlay::default(), shared(world, config));
+    let (overlay, shared) = (SimulatedWrites::default(), shared(world, config));
     let kubernetes = read_only::client(Some(cluster), read_only::Secrets::default(), overlay.clone());
     let transport = read_only::transport(cloudflare, Count::default(), false);
     let context = context(kubernetes, transport, config, &shared, overlay);

@@ -51,7 +51,7 @@ use crate::queue::{Queue, Requeue, RequeueCause, Slice, triggers};
 use crate::reconcile::Context;
 use crate::reconcile::effects::Effects;
 pub use crate::reconcile::overlay::PhaseOrder;
-use crate::reconcile::overlay::{Overlay, PredictedState};
+use crate::reconcile::overlay::{PredictedState, SimulatedWrites};
 use crate::reconcile::registry::Registrar;
 use crate::reconcile::send::Sender;
 use crate::state::{Shared, State};
@@ -145,7 +145,7 @@ pub async fn preview_with_end(
     scope: &Scope,
     config: &Config,
 ) -> (Preview, Ended) {
-    let (overlay, count) = (Overlay::new(world.validates_rules), read_only::Count::default());
+    let (overlay, count) = (SimulatedWrites::new(world.validates_rules), read_only::Count::default());
     let kubernetes = read_only::client(cluster, world.secrets.clone(), overlay.clone());
     let transport = read_only::transport(cloudflare, count.clone(), world.validates_rules);
     let extent = world.traffic.as_ref().map(|traffic| traffic.extent).unwrap_or_default();
@@ -231,7 +231,7 @@ fn retry_waiting(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BT
 }
 
 /// Returns what the reconciles have recorded besides their writes.
-fn details(overlay: &Overlay, secret_records: &BTreeSet<String>) -> Preview {
+fn details(overlay: &SimulatedWrites, secret_records: &BTreeSet<String>) -> Preview {
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
     let (lost, clashes) = (overlay.lost(), overlay.clashes(secret_records));
     let PredictedState { uncompared, assumptions, kept, published, .. } = overlay.predicted(std::mem::take);
@@ -392,7 +392,7 @@ fn context(
     transport: Transport,
     config: &Config,
     shared: &Arc<Shared>,
-    overlay: Overlay,
+    overlay: SimulatedWrites,
 ) -> Context {
     let sender = sender(kubernetes, transport.clone(), config, &shared.metrics, Lease::unneeded());
     Context {

@@ -20,7 +20,7 @@ use tower::util::BoxCloneSyncService;
 use tower::{BoxError, ServiceExt};
 
 use crate::cloudflare::transport::{Transport, TransportError};
-use crate::reconcile::overlay::Overlay;
+use crate::reconcile::overlay::SimulatedWrites;
 
 /// The error for an attempted write during a preview.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -92,7 +92,7 @@ pub(crate) fn transport(inner: Transport, count: Count, validates_rules: bool) -
 
 /// Returns a read-only Kubernetes client. It serves the overlay and `secrets` first, then the cluster if there is one.
 #[must_use]
-pub(crate) fn client(cluster: Option<Client>, secrets: Secrets, overlay: Overlay) -> Client {
+pub(crate) fn client(cluster: Option<Client>, secrets: Secrets, overlay: SimulatedWrites) -> Client {
     let namespace = cluster.as_ref().map_or("default", Client::default_namespace).to_owned();
     let (secrets, overlay) = (Arc::new(secrets), overlay);
     let service = tower::service_fn(move |request: Request<Body>| {
@@ -117,7 +117,7 @@ pub(crate) fn client(cluster: Option<Client>, secrets: Secrets, overlay: Overlay
 
 /// Answers a Secret or ConfigMap request from the manifest files or the simulated writes. Returns JSON null for a deleted Secret,
 /// and `None` if the request has to go to the cluster.
-fn known(request: &Request<Body>, secrets: &Secrets, overlay: &Overlay) -> Option<Value> {
+fn known(request: &Request<Body>, secrets: &Secrets, overlay: &SimulatedWrites) -> Option<Value> {
     if let Some(key) = key_of(request.uri().path(), "/configmaps/") {
         return secrets.config_maps.get(&key).cloned();
     }

@@ -89,10 +89,10 @@ async fn a_sender_behind_the_ways_of_a_preview_can_only_read() {
     let ((kubernetes, asked), (transport, called)) = (cluster(), cloudflare());
     let count = read_only::Count::default();
     let config = Config::new(Arc::new(|| Timestamp::UNIX_EPOCH));
-    let client = read_only::client(Some(kubernetes), Secrets::default(), Overlay::default());
+    let client = read_only::client(Some(kubernetes), Secrets::default(), SimulatedWrites::default());
     let shared = shared(World::default(), &config);
     let transport = read_only::transport(transport, count.clone(), false);
-    let context = context(client, transport, &config, &shared, Overlay::default());
+    let context = context(client, transport, &config, &shared, SimulatedWrites::default());
     let time = ReconcileTimer::start(Duration::from_secs(60), Parked::default());
     let tokens = Tokens::from([(cred(), Secret::parse(b"tokenOfSuitableLengthAndOnlyOfLetters00").unwrap())]);
     for method in [Method::Post, Method::Put, Method::Patch, Method::Delete] {
@@ -129,20 +129,20 @@ async fn secrets_of_the_files_stand_before_those_of_the_cluster() {
         "metadata": {"name": "mine", "namespace": "apps", "finalizers": ["x"]}});
     secrets.insert(Key::new("apps", "mine"), secret);
     assert_eq!(format!("{secrets:?}"), r#"{Key { namespace: "apps", name: "mine" }}"#);
-    let client = read_only::client(Some(kubernetes), secrets.clone(), Overlay::default());
+    let client = read_only::client(Some(kubernetes), secrets.clone(), SimulatedWrites::default());
     let api = Secrets1::namespaced(client, "apps");
     assert_eq!(api.get("mine").await.unwrap().data.unwrap()["token"].0, b"token");
     assert_eq!(api.get_metadata("mine").await.unwrap().metadata.finalizers.unwrap(), ["x"]);
     assert!(asked.lock().unwrap().is_empty());
     assert_eq!(api.get("www").await.unwrap().metadata.name.unwrap(), "www");
     assert_eq!(*asked.lock().unwrap(), ["GET /api/v1/namespaces/apps/secrets/www"]);
-    let alone = read_only::client(None, secrets, Overlay::default());
+    let alone = read_only::client(None, secrets, SimulatedWrites::default());
     assert!(Secrets1::namespaced(alone, "apps").get_opt("www").await.unwrap().is_none());
 }
 
 #[test]
 fn what_was_made_changed_and_deleted_is_in_the_next_list() {
-    let (overlay, mut snapshot) = (Overlay::default(), snapshot());
+    let (overlay, mut snapshot) = (SimulatedWrites::default(), snapshot());
     let config = Config::new(Arc::new(|| Timestamp::UNIX_EPOCH));
     let shared = shared(World::default(), &config);
     let live = json!({"id": "changed", "ttl": 1});

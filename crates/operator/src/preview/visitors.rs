@@ -22,7 +22,7 @@ use crate::cloudflare::transport::Transport;
 use crate::config::Config;
 use crate::hosts::reader::{HostReader, View};
 use crate::reconcile::Context;
-use crate::reconcile::overlay::Overlay;
+use crate::reconcile::overlay::SimulatedWrites;
 use crate::state::Shared;
 
 /// What a trace knows of the cluster at the end of a dry run. It is built on first use.
@@ -48,7 +48,7 @@ pub struct Ended {
     /// The hosts, as they would be.
     pub facts: PredictedFacts,
     context: Context,
-    overlay: Overlay,
+    overlay: SimulatedWrites,
     count: Count,
 }
 
@@ -91,7 +91,7 @@ fn facts_of(cluster: &Shared, ended: &Shared) -> Facts {
 }
 
 impl Ended {
-    pub(super) fn new(context: Context, overlay: Overlay, count: Count) -> Self {
+    pub(super) fn new(context: Context, overlay: SimulatedWrites, count: Count) -> Self {
         for member in overlay.undo_clashes() {
             if let Some(kind) = kinds::kind(member.kind) {
                 context.shared.lock().take_deletion(kind, &member.key, None);
@@ -237,7 +237,7 @@ pub async fn read_hosts(
     config: &Config,
     facts: &Facts,
 ) -> Live {
-    let (overlay, shared) = (Overlay::default(), shared(world, config));
+    let (overlay, shared) = (SimulatedWrites::default(), shared(world, config));
     let kubernetes = read_only::client(Some(cluster), read_only::Secrets::default(), overlay.clone());
     let transport = read_only::transport(cloudflare, Count::default(), false);
     let context = context(kubernetes, transport, config, &shared, overlay);

@@ -11,7 +11,7 @@ use plan::{Lookup, MemberId, Read, ReadResponse, Report, Snapshot};
 
 use crate::credentials::Tokens;
 use crate::reconcile::context::Context;
-use crate::reconcile::overlay::Overlay;
+use crate::reconcile::overlay::SimulatedWrites;
 use crate::timings::deadline::ReconcileTimer;
 
 impl Context {
@@ -32,7 +32,7 @@ impl Context {
     /// token of a tunnel, so that refusal says nothing about the operator.
     pub(super) fn assume_issued(
         &self,
-        overlay: &Overlay,
+        overlay: &SimulatedWrites,
         snapshot: &Snapshot,
         (read, answer): (&Read, ReadResponse),
         tokens: &Tokens,
@@ -62,7 +62,7 @@ impl Context {
     /// Records a failed read that holds up no resource, or a list that may be empty only for this token.
     pub(super) async fn note_assumption(
         &self,
-        overlay: &Overlay,
+        overlay: &SimulatedWrites,
         (read, answer): (&Read, &ReadResponse),
         account: &str,
         tokens: &Tokens,
@@ -107,7 +107,7 @@ impl Context {
 
 /// Lets a dry run go on without the Secrets that its user may not read: the generated ones, and the `forbidden` ones that specs
 /// use. The operator may read them.
-pub(super) fn assume_secrets(overlay: &Overlay, snapshot: &mut Snapshot, forbidden: &BTreeSet<Key>) {
+pub(super) fn assume_secrets(overlay: &SimulatedWrites, snapshot: &mut Snapshot, forbidden: &BTreeSet<Key>) {
     for member in snapshot.members.values_mut() {
         for key in member.assume_secrets(forbidden) {
             let assumption =

@@ -15,7 +15,7 @@ use crate::cache::object;
 use crate::credentials::Tokens;
 use crate::limits::SNAPSHOT_WAIT_MAX;
 use crate::reconcile::Context;
-use crate::reconcile::overlay::{Collection, Overlay};
+use crate::reconcile::overlay::{Collection, SimulatedWrites};
 use crate::reconcile::send::WriteError;
 use crate::reconcile::status::{StatusUpdate, StatusWriter};
 use crate::timings::deadline::ReconcileTimer;
@@ -25,12 +25,12 @@ pub enum Effects {
     /// Writes are sent to the APIs.
     Sent(Box<StatusWriter>),
     /// Dry run: writes are recorded in the overlay, and only reads are sent.
-    DryRun(Overlay),
+    DryRun(SimulatedWrites),
 }
 
 impl Effects {
     /// Returns the overlay if this is a dry run.
-    pub(crate) const fn overlay(&self) -> Option<&Overlay> {
+    pub(crate) const fn overlay(&self) -> Option<&SimulatedWrites> {
         match self {
             Self::Sent(_) => None,
             Self::DryRun(overlay) => Some(overlay),

@@ -21,7 +21,7 @@ use crate::config::Portions;
 use crate::credentials::Credentials;
 use crate::leader::Lease;
 use crate::queue::{Due, Queue};
-use crate::reconcile::overlay::Overlay;
+use crate::reconcile::overlay::SimulatedWrites;
 use crate::state::Shared;
 use crate::timings::Timings;
 use crate::timings::deadline::Parked;
@@ -49,7 +49,7 @@ fn context(cache: Cache) -> Context {
         shared,
         credentials: Credentials::new(kubernetes.clone(), limit, None),
         sender: Arc::new(Sender { cloudflare, kubernetes, kubernetes_timeout: limit, lease }),
-        effects: Effects::DryRun(Overlay::default()),
+        effects: Effects::DryRun(SimulatedWrites::default()),
         clock,
         reconcile_timeout: limit,
         default_deletion: plan::model::policy::Deletion::default(),

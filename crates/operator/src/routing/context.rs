@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::TransportFailure;
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND, TUNNEL_KIND};
 use plan::audit::Action;
 use plan::model::{Act, MemberId, Outcome, Projection, Request, Target, Write};
 use plan::routing::model::{RoutingConfig, Watched, zone_kind};
@@ -120,7 +120,7 @@ impl<'c> ReconcileContext<'c> {
     /// The Cloudflare collection that an operation addresses: a kind and a parent ID.
     pub(super) fn place(&self, of: Operation) -> Collection {
         match of {
-            Operation::Tunnel => (PARAMETERS_KIND, self.account.clone()),
+            Operation::Tunnel => (TUNNEL_KIND, self.account.clone()),
             Operation::ListZones => (zone_kind(), self.account.clone()),
             Operation::GetTunnelConfiguration | Operation::UpdateTunnelConfiguration => {
                 (CONFIGURATION_KIND, self.member.key.name.to_string())

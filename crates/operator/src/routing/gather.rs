@@ -6,7 +6,7 @@ use k8s_openapi::ByteString;
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
 use kinds::names::connector;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
@@ -91,7 +91,7 @@ impl ReconcileContext<'_> {
         };
         let gather::Access { account, cred, token, whose } =
             match (source, self.config.flags.as_ref().map(|flags| &flags.access)) {
-                (TunnelSource::Tunnel(key), _) => of(PARAMETERS_KIND, key.clone()).await?,
+                (TunnelSource::Tunnel(key), _) => of(TUNNEL_KIND, key.clone()).await?,
                 (_, Some(DefaultTunnelAccess::Account(name))) => {
                     of(account_kind(), Key::new("", name)).await?
                 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cf_api::token::Secret;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use plan::Lookup;
 use plan::model::resources::account_kind;
@@ -103,7 +103,7 @@ fn shared_without_namespaces(flags: bool, tunnels: &[Resource], others: &[(Watch
     let mut state = shared.lock();
     state.take(kinds::kind(account_kind()).unwrap(), &account(), Source::List);
     for one in tunnels {
-        state.take(kinds::kind(PARAMETERS_KIND).unwrap(), one, Source::List);
+        state.take(kinds::kind(TUNNEL_KIND).unwrap(), one, Source::List);
     }
     for (of, one) in others {
         state.update_routing_index(|index, wakes| index.take(*of, one.clone(), Source::List, wakes));
@@ -165,7 +165,7 @@ async fn a_tunnel_that_was_taken_stays_ours_until_the_record_of_it_goes() {
     let shared = shared(false, &[tunnel("one", "1", true, 1)], &[]);
     assert_eq!(sources(&shared), [of("one")], "its rules may still be ours");
     assert!(matches!(user_of(&shared, "1"), Lookup::Found(_)));
-    let row = kinds::kind(PARAMETERS_KIND).unwrap();
+    let row = kinds::kind(TUNNEL_KIND).unwrap();
     shared.lock().take(row, &tunnel("one", "1", false, 2), Source::Watch);
     assert!(sources(&shared).is_empty());
     assert_eq!(user_of(&shared, "1"), Lookup::Missing);
@@ -186,7 +186,7 @@ async fn whose_a_tunnel_is_nobody_knows_before_all_was_listed() {
     let cache = Cache::new(kinds::KINDS);
     let index = Index::new(config(false));
     assert!(matches!(index.user_of("1", &cache), Lookup::Unknown(_)));
-    let member = MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", "one") };
+    let member = MemberId { kind: TUNNEL_KIND, key: Key::new("edge", "one") };
     assert_eq!(
         index.dependents(&member)[0].name,
         "the HTTPRoutes or Ingresses, which have not been listed yet"
@@ -213,8 +213,7 @@ async fn a_tunnel_waits_for_its_own_ingresses_alone() {
     ];
     let shared = shared(false, &tunnels, &others);
     let waits = |name: &str| {
-        let routes =
-            shared.lock().dependents(&MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", name) });
+        let routes = shared.lock().dependents(&MemberId { kind: TUNNEL_KIND, key: Key::new("edge", name) });
         Vec::from_iter(routes.into_iter().map(|route| route.name))
     };
     assert_eq!(waits("one"), ["Ingress default/a"]);

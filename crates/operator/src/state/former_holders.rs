@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kinds::Key;
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{RECORD_KIND, TUNNEL_KIND};
 use plan::dns::list_publishers;
 use plan::model::former_holders::{FormerHolders, HostRequest, Leaving};
 use plan::model::policy::{Deletion, is_retained};
@@ -146,8 +146,7 @@ impl State {
 
     /// Only the deletion of a Tunnel asks for these IDs and hosts.
     fn remember_left(&mut self, records: impl IntoIterator<Item = String>) {
-        if self.cache.all(PARAMETERS_KIND).next().is_none() || self.cache.left_behind.len() >= LEFT_BEHIND_MAX
-        {
+        if self.cache.all(TUNNEL_KIND).next().is_none() || self.cache.left_behind.len() >= LEFT_BEHIND_MAX {
             self.cache.left_behind.clear();
         }
         self.cache.left_behind.extend(records);

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use kinds::Key;
-use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
+use kinds::names::routing::{PUBLISHER_KIND, TUNNEL_KIND};
 use plan::model::published::PublishedHost;
 use plan::publisher::{hosts_of, sources_of};
 use plan::routing::index::{Index, TunnelSource};
@@ -189,7 +189,7 @@ impl State {
                 (_, Some(notice)) => Connector::Unavailable { name, why: notice.to_string() },
                 (_, None) => continue,
             };
-            let claims = self.cache.claims(PARAMETERS_KIND, [id.as_str()]).into_values().flatten();
+            let claims = self.cache.claims(TUNNEL_KIND, [id.as_str()]).into_values().flatten();
             let of_resources = claims.map(|claim| TunnelSource::Tunnel(claim.member.key));
             let is_default = self.routing.as_ref().and_then(Index::default_tunnel_id) == Some(id);
             let sources = of_resources.chain(is_default.then_some(TunnelSource::Default));

@@ -158,7 +158,7 @@ impl Layout {
                 }
                 let owner = json!({
                     "apiVersion": names::API_VERSION,
-                    "kind": names::routing::PARAMETERS_KIND,
+                    "kind": names::routing::TUNNEL_KIND,
                     "name": tunnel.name,
                     "uid": uid,
                     "controller": true,

@@ -361,7 +361,7 @@ fn named<'m>(
                 None if let Some(zone) = zone_elsewhere(member, reference, key) => {
                     use_zone(member, reference, place, key, zone)
                 }
-                None if reference.kind == names::routing::PARAMETERS_KIND => format!(
+                None if reference.kind == names::routing::TUNNEL_KIND => format!(
                     "create it, or {correct}; the default tunnel needs a Tunnel too, with its name in spec.name \
                      and the annotation {}: adopt",
                     names::ADOPTION_POLICY

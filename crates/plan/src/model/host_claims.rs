@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::text;
-use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND, RECORD_KIND};
+use kinds::names::routing::{PUBLISHER_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::{Kind, Reason, Resource, names};
 use serde_json::Value;
 
@@ -37,7 +37,7 @@ fn is_pages_domain(kind: &Kind) -> bool {
 
 /// Returns where a DNSRecord leads, if that is a tunnel or another name.
 fn record_target(kind: &Kind, record: &Resource) -> Option<Target> {
-    let mut references = kind.references.iter().filter(|reference| reference.kind == PARAMETERS_KIND);
+    let mut references = kind.references.iter().filter(|reference| reference.kind == TUNNEL_KIND);
     if let Some((_, tunnel)) = references.find_map(|reference| reference.targets(record).next()) {
         return Some(Target::Tunnel(tunnel));
     }

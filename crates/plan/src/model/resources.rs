@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{RECORD_KIND, TUNNEL_KIND};
 use kinds::{Key, Resource};
 
 use crate::model::{Claim, Lookup, MemberId};
@@ -58,5 +58,5 @@ pub fn zone_kind() -> &'static str {
 /// Whether objects of this kind determine which tunnels are managed, or which account a tunnel is in.
 #[must_use]
 pub fn names_tunnels(kind: &str) -> bool {
-    kind == PARAMETERS_KIND || kind == account_kind()
+    kind == TUNNEL_KIND || kind == account_kind()
 }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use kinds::json::{as_items, items, text};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Kind, Reason};
 use serde_json::{Value, json};
 
@@ -17,7 +17,7 @@ const NAME: &str = "tunnelName";
 
 /// The kind of tunnels, if the member's spec names any. Its `collection` is the key of their list in [`Member::details`].
 pub(crate) fn listed_kind(member: &Member) -> Option<&'static Kind> {
-    names(member).next().and_then(|_| kinds::kind(PARAMETERS_KIND))
+    names(member).next().and_then(|_| kinds::kind(TUNNEL_KIND))
 }
 
 /// Returns each name with its place in the spec.

@@ -55,7 +55,7 @@ fn has_key(member: &Member, context: &Context<'_>, desired: &Desired, live: &Val
 /// need not match.
 pub(crate) fn is_known_by_id(member: &Member, context: &Context<'_>, live: &Value) -> bool {
     let resource = &member.object;
-    let is_of_gateway = member.kind.name == names::routing::PARAMETERS_KIND
+    let is_of_gateway = member.kind.name == names::routing::TUNNEL_KIND
         && resource.label(names::gateway::TUNNEL_LABEL).is_some()
         && resource.annotation(names::ADOPT_ID).is_some_and(|id| member.kind.id_of(live) == Some(id));
     is_of_gateway || registration::is_own_with_other_key(member, live, &context.parents)

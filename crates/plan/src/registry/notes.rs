@@ -1,6 +1,6 @@
 //! Names the entries that say more about a resource's object than who holds it. All have the role `Refers`.
 
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 
 use super::{Cluster, Entry, Registry, Role};
 
@@ -62,7 +62,7 @@ impl Registry {
 
     /// Returns the [`Entry::object`] of the tunnel with this ID.
     pub(crate) fn tunnel(&self, id: &str) -> u64 {
-        self.object_of_kind(PARAMETERS_KIND, id)
+        self.object_of_kind(TUNNEL_KIND, id)
     }
 
     /// Returns the [`Entry::object`] of all notes about where an object points.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::Reason;
-use kinds::names::routing::{BALANCER_KIND, PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+use kinds::names::routing::{BALANCER_KIND, RECORD_KIND, TUNNEL_DOMAIN, TUNNEL_KIND};
 
 use super::aliases::Endless;
 use super::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domain};
@@ -230,7 +230,7 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
     let is_served = named.rules.iter().any(|rule| Some(&rule.tunnel) == tunnel);
     let passed = if is_served { None } else { named.rules.iter().find_map(|rule| rule.route.as_ref()) };
     let health = match passed {
-        Some(route) => facts.unknown(&[PARAMETERS_KIND]).unwrap_or_else(|| beside_rule(named, record, route)),
+        Some(route) => facts.unknown(&[TUNNEL_KIND]).unwrap_or_else(|| beside_rule(named, record, route)),
         None if record.is_proxied => State::Ok.because("proxied"),
         None if is_proxied_alias(facts, &record.content) => State::Ok.because("proxied through its alias"),
         None if tunnel.is_some() || record.content.ends_with(TUNNEL_DOMAIN) => {

@@ -2,8 +2,8 @@
 
 use kinds::Kind;
 use kinds::names::routing::{
-    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND,
-    PROVIDER_KIND, PUBLISHER_KIND, RECORD_KIND,
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
+    PUBLISHER_KIND, RECORD_KIND, TUNNEL_KIND,
 };
 
 use super::facts::{is_attachment, is_site};
@@ -14,7 +14,7 @@ const NAMED: [&str; 10] = [
     BALANCER_KIND,
     CONFIGURATION_KIND,
     GROUP_KIND,
-    PARAMETERS_KIND,
+    TUNNEL_KIND,
     POLICY_KIND,
     POOL_KIND,
     PROVIDER_KIND,
@@ -26,7 +26,7 @@ const NAMED: [&str; 10] = [
 #[must_use]
 pub fn is_read(kind: &Kind) -> bool {
     let is_private_route = kind.hooks.tenancy.reach.is_some()
-        && kind.references.iter().any(|reference| reference.kind == PARAMETERS_KIND);
+        && kind.references.iter().any(|reference| reference.kind == TUNNEL_KIND);
     NAMED.contains(&kind.name)
         || kind.name == zone_kind()
         || is_private_route

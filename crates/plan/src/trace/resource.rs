@@ -8,8 +8,8 @@ use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{canonical, matches_pattern};
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
-    APPLICATION_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
-    PUBLISHER_KIND, RECORD_KIND,
+    APPLICATION_KIND, CONFIGURATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND, PUBLISHER_KIND,
+    RECORD_KIND, TUNNEL_KIND,
 };
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
@@ -294,7 +294,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
     let host = || (kind.hooks.exposure.serves)(resource, &Resource::default()).pop();
     Some(match kind.name {
         RECORD_KIND => Details::Record(record(kind, resource, &host()?)),
-        PARAMETERS_KIND => Details::Tunnel(Box::new(Tunnel {
+        TUNNEL_KIND => Details::Tunnel(Box::new(Tunnel {
             name: as_text(&spec["name"]).to_owned(),
             id: resource.status_str("/tunnelID").map(str::to_owned),
             status: resource.status_str("/status").map(str::to_owned),
@@ -324,7 +324,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         _ if is_attachment(kind) => Details::Attachment(Box::new(attachment(kind, resource, host()?))),
         _ if kind.hooks.tenancy.reach.is_some() => Details::Private(Box::new(Private {
             address: host()?,
-            tunnel: target(kind, resource, PARAMETERS_KIND),
+            tunnel: target(kind, resource, TUNNEL_KIND),
             virtual_network: resource.spec_str("/virtualNetworkRef/name").map(str::to_owned),
         })),
         name => Details::Site(Box::new(SiteResource::of(Product::of(name)?, kind, resource))),
@@ -349,7 +349,7 @@ pub(super) fn zone(resource: &Resource) -> Zone {
 
 fn record(kind: &Kind, resource: &Resource, name: &str) -> Record {
     let content = resource.spec_str("/content").or(resource.status_str("/content")).unwrap_or_default();
-    let target = match target(kind, resource, PARAMETERS_KIND) {
+    let target = match target(kind, resource, TUNNEL_KIND) {
         Some(tunnel) => Target::Tunnel(tunnel),
         None if resource.spec["ignoreContentChanges"] == true => {
             Target::Address("set by another updater".into())
@@ -370,7 +370,7 @@ fn configuration(kind: &Kind, resource: &Resource) -> Option<Configuration> {
     };
     let last = WrittenRule::new("", None, as_text(&resource.spec["defaultService"]), &Value::Null);
     Some(Configuration {
-        tunnel: target(kind, resource, PARAMETERS_KIND)?,
+        tunnel: target(kind, resource, TUNNEL_KIND)?,
         rules: as_items(&resource.spec["ingress"]).iter().map(read).chain([last]).collect(),
         is_beaten: resource.has_reason(Reason::TunnelAlreadyConfigured),
     })

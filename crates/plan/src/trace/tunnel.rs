@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::{CONFIGURATION_KIND, GATEWAY_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, GATEWAY_KIND, TUNNEL_KIND};
 use kinds::{Key, Reason};
 
 use super::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Tunnel};
@@ -25,7 +25,7 @@ pub fn tunnel_link(facts: &Facts, source: &TunnelSource) -> Link {
         (None, TunnelSource::Tunnel(key)) => {
             let missing = "it does not exist; create it, or correct the reference";
             let health =
-                facts.unknown(&[PARAMETERS_KIND]).unwrap_or(Health::down(Reason::TunnelNotFound, missing));
+                facts.unknown(&[TUNNEL_KIND]).unwrap_or(Health::down(Reason::TunnelNotFound, missing));
             Step::Tunnel.link(key, health)
         }
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cf_api::token::Secret;
 use kinds::json::as_text;
-use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
+use kinds::names::routing::{POOL_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::SecretRead;
@@ -212,7 +212,7 @@ impl Served<'_> {
             uses.insert((kind.name, id.to_owned()), (format!("{} {}", of.name, parent.key()), headers));
             match (kind.name, kind.shown_id(resource)) {
                 (ZONE, Some(id)) => drop(zone_ids.insert(id)),
-                (PARAMETERS_KIND, Some(id)) => tunnels.push((resource.key(), id)),
+                (TUNNEL_KIND, Some(id)) => tunnels.push((resource.key(), id)),
                 (POOL_KIND, Some(id)) => pools.push((resource.key(), id)),
                 _ => {}
             }
@@ -228,7 +228,7 @@ impl Served<'_> {
         }));
         if self.default_tunnel.is_some() || !hosts.is_empty() {
             let account = ("the account".to_owned(), Vec::new());
-            uses.extend([ZONE, PARAMETERS_KIND].map(|it| ((it, token.account.clone()), account.clone())));
+            uses.extend([ZONE, TUNNEL_KIND].map(|it| ((it, token.account.clone()), account.clone())));
         }
         let mut zones = Vec::new();
         for zone in token.objects_in_use(report, ZONE, &uses).await.unwrap_or_default() {
@@ -243,7 +243,7 @@ impl Served<'_> {
         token.products(report, &uses).await;
         traffic::zones(report, &token.subject, &zones);
         probes::check(report, token, &pools).await;
-        let Some(live) = token.objects_in_use(report, PARAMETERS_KIND, &uses).await else { return };
+        let Some(live) = token.objects_in_use(report, TUNNEL_KIND, &uses).await else { return };
         self.tunnels(report, &live, tunnels);
     }
 
@@ -261,7 +261,7 @@ impl Served<'_> {
         }
         for (key, id) in tunnels {
             let (subject, tunnel) =
-                (format!("{PARAMETERS_KIND} {key}"), live.iter().find(|tunnel| tunnel["id"] == id));
+                (format!("{TUNNEL_KIND} {key}"), live.iter().find(|tunnel| tunnel["id"] == id));
             let used_by = used_by(Selection::Tunnel(key.clone()), tunnel);
             traffic::tunnel(report, TunnelSource::Tunnel(key), &subject, tunnel, used_by);
         }

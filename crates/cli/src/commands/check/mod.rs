@@ -34,7 +34,7 @@ use std::sync::Arc;
 
 use anyhow::{Context, bail};
 use cf_api::token::Secret;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::telemetry::log;
@@ -199,7 +199,7 @@ impl Check {
         self.leader(report).await;
         let mut routes = self.ingresses(report);
         let ingresses = Vec::from_iter(routes.iter().map(|(_, it)| it.clone()));
-        let tunnels = resources.keys().filter(|(kind, _)| *kind == PARAMETERS_KIND);
+        let tunnels = resources.keys().filter(|(kind, _)| *kind == TUNNEL_KIND);
         let tunnels = tunnels.map(|(_, key)| Selection::Tunnel(key.clone()));
         let tunnels = Vec::from_iter(tunnels.chain([Selection::DefaultTunnel]));
         let routing = snapshot.routing().filter(|_| self.was_read(report, "Gateway API", &[GATEWAY.kind]));

@@ -5,9 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::as_items;
-use kinds::names::routing::{
-    APPLICATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND,
-};
+use kinds::names::routing::{APPLICATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::table::{GrantedOn, Permission, Permissions, Scope};
 use kinds::{Key, Kind, Resource, names};
 use plan::model::message::listed;
@@ -61,7 +59,7 @@ impl Needs {
     /// Returns what a plan needs: to read all that the operator reads or writes, the account, and the way of each host.
     pub(super) fn for_plans(manifests: &[Manifest], operator: &OperatorArguments) -> anyhow::Result<Self> {
         let mut needs = Self { is_for_plans: true, ..Self::default() }.with(manifests, operator)?;
-        let on_the_way = [ZONE, RECORD_KIND, PARAMETERS_KIND, APPLICATION_KIND, POLICY_KIND, GROUP_KIND];
+        let on_the_way = [ZONE, RECORD_KIND, TUNNEL_KIND, APPLICATION_KIND, POLICY_KIND, GROUP_KIND];
         for kind in on_the_way.into_iter().chain([account_kind()]).filter_map(kinds::kind) {
             needs.add(PLANS, kind.permissions.read, false, ALL_ZONES, "every plan");
         }
@@ -118,7 +116,7 @@ impl Needs {
         for (id, owner) in &routing {
             for token in needs.tokens_of_route(&resources, &routing, id, &topology) {
                 let writes = !is_observed(owner);
-                needs.add_kind(&token, PARAMETERS_KIND, writes, ACCOUNT, id.0);
+                needs.add_kind(&token, TUNNEL_KIND, writes, ACCOUNT, id.0);
                 for host in traffic::hosts(owner) {
                     let zone = needs.zone_of_host(host, &zones);
                     needs.add_kind(&token, ZONE, false, &zone, id.0);
@@ -233,7 +231,7 @@ impl Needs {
             ingress.spec["ingressClassName"] = json!(name);
         }
         match selection(&ingress, topology) {
-            Selection::Tunnel(key) => Some(token_of(resources, &(PARAMETERS_KIND, key))),
+            Selection::Tunnel(key) => Some(token_of(resources, &(TUNNEL_KIND, key))),
             Selection::DefaultTunnel => Some(DEFAULT_TUNNEL.to_owned()),
             _ if routing.contains_key(&(INGRESS_CLASS.kind, Key::new("", &name))) => None,
             _ if name == topology.settings.ingress_class => Some(DEFAULT_TUNNEL.to_owned()),
@@ -427,7 +425,7 @@ fn consulted_kinds(kind: &Kind, resource: &Resource) -> impl Iterator<Item = &'s
         (POOL_KIND, is_balancer),
         // Also for a proxied one, because nothing else would stop an edit that turns the proxy off in front of a login.
         (APPLICATION_KIND, is_balancer),
-        (PARAMETERS_KIND, reads_tunnels),
+        (TUNNEL_KIND, reads_tunnels),
     ];
     all.into_iter().filter_map(|(kind, is_read)| is_read.then_some(kind))
 }

@@ -173,7 +173,7 @@ fn needed(
     for (group, plural) in source_kinds(resources) {
         add(group, &plural, "", "list watch", watched);
     }
-    let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);
+    let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::TUNNEL_KIND);
     // cloudflared needs a Secret, so it runs nowhere else.
     let tunnels = tunnels.filter(|(_, key)| config.settings.allows_secrets_in(&key.namespace));
     let tunnels = &BTreeSet::from_iter(tunnels.map(|(_, key)| key.namespace.to_string()));

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::{Kind, Resource};
 use plan::routing::index::TunnelSource;
 use serde_json::Value;
@@ -50,13 +50,13 @@ impl UsedTunnels {
         }
         for kind in kinds::KINDS.iter().filter(|kind| sends_traffic(kind)) {
             for resource in snapshot.all(kind.name) {
-                keys.extend(targets(kind.name, resource, PARAMETERS_KIND));
+                keys.extend(targets(kind.name, resource, TUNNEL_KIND));
                 used.names.extend(tunnel_names(kind, resource));
             }
         }
         // Several resources and the default tunnel can stand for one tunnel.
-        let tunnels = keys.iter().filter_map(|key| snapshot.get(PARAMETERS_KIND, key));
-        let ids = tunnels.filter_map(|tunnel| kinds::kind(PARAMETERS_KIND)?.shown_id(tunnel));
+        let tunnels = keys.iter().filter_map(|key| snapshot.get(TUNNEL_KIND, key));
+        let ids = tunnels.filter_map(|tunnel| kinds::kind(TUNNEL_KIND)?.shown_id(tunnel));
         used.ids.extend(ids.map(str::to_owned));
         used
     }

@@ -2,7 +2,7 @@
 
 use anyhow::bail;
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use operator::reader::Reader;
 use plan::model::ReadFault;
 use plan::routing::reconcile::NO_CONFIGURATION;
@@ -29,7 +29,7 @@ impl Account {
     /// Whether a tunnel has no connection, and no cluster in the registry lists it.
     pub(super) fn is_abandoned(&self, tunnel: &Value) -> bool {
         let (registry, id) = (&self.registry, as_text(&tunnel["id"]));
-        let resource = kinds::kind(PARAMETERS_KIND).map(|kind| registry.object(kind, "", id));
+        let resource = kinds::kind(TUNNEL_KIND).map(|kind| registry.object(kind, "", id));
         let is_listed = registry.clusters.iter().any(|cluster| {
             registry.has_tunnel(cluster, id)
                 || cluster.entries.iter().any(|entry| Some(entry.object) == resource)
@@ -79,7 +79,7 @@ async fn has_rules(reader: &Reader, account: &str, tunnel: &Value) -> Result<boo
         stored => stored?,
     };
     // Its rules are in a file, which only its cloudflared knows.
-    let is_local = kinds::kind(PARAMETERS_KIND).is_some_and(|kind| {
+    let is_local = kinds::kind(TUNNEL_KIND).is_some_and(|kind| {
         (kind.hooks.checks.unusable)(tunnel).is_some() && !(kind.hooks.checks.is_usable)(&stored)
     });
     let is_placeholder = |rule: &Value| {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::bail;
 use kinds::json::as_text;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use operator::reader::Reader;
 use plan::model::listed;
 use plan::registry::Cluster;
@@ -56,7 +56,7 @@ impl Account {
             if !clusters().any(|cluster| registry.has_tunnel(cluster, id)) {
                 continue;
             }
-            let object = kinds::kind(PARAMETERS_KIND).map(|kind| registry.object(kind, "", id));
+            let object = kinds::kind(TUNNEL_KIND).map(|kind| registry.object(kind, "", id));
             let has_resource = |cluster: &Cluster| {
                 cluster.entries.iter().any(|entry| Some(entry.object) == object && !entry.is_route)
             };

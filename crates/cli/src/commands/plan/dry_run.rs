@@ -16,7 +16,7 @@ use super::routing_inputs::RoutingInputs;
 use super::{PlanRequest, attribution, settings};
 use crate::cluster::open_zones;
 use crate::preview::inventory::Inventory;
-use crate::preview::routing_objects::Overlaid;
+use crate::preview::routing_objects::PlannedRoutes;
 
 /// What the dry runs of one plan share.
 pub(super) struct Planner<'p> {
@@ -34,7 +34,7 @@ pub(super) struct DryRun {
     pub(super) ended: Ended,
     pub(super) overlay: Overlay,
     /// The routes, if it needed them.
-    pub(super) laid: Option<Overlaid>,
+    pub(super) laid: Option<PlannedRoutes>,
     /// The settings that cover the manifests.
     pub(super) config: Config,
     /// The resources that the manifests are about.
@@ -100,9 +100,9 @@ impl Planner<'_> {
     }
 
     /// Returns the cluster without the manifests.
-    pub(super) async fn unchanged(&self, laid: Option<&Overlaid>) -> Result<Overlay, OverlayError> {
+    pub(super) async fn unchanged(&self, laid: Option<&PlannedRoutes>) -> Result<Overlay, OverlayError> {
         let mut before = Layer::new(self.inventory, self.now)?.over(Vec::new(), Intent::Apply, None).await?;
-        before.world.traffic = laid.map(Overlaid::before);
+        before.world.traffic = laid.map(PlannedRoutes::before);
         if self.resumes {
             before.world.resume();
         }

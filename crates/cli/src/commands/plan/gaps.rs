@@ -10,7 +10,7 @@ use plan::{MemberId, RouteKey};
 
 use super::finding::{Blocker, Findings};
 use crate::manifest::{Manifest, validation};
-use crate::preview::routing_objects::{Overlaid, all_routes, kind_of};
+use crate::preview::routing_objects::{PlannedRoutes, all_routes, kind_of};
 
 /// The start of the controller names that kflare's own files and guides use.
 const KFLARE: &str = kinds::names::gateway::CONTROLLER_PREFIX;
@@ -45,7 +45,7 @@ pub(super) fn of_baseline(findings: &Findings, baseline: &Findings) -> Option<St
 pub(super) struct ForeignRoutes(BTreeMap<String, BTreeSet<RouteKey>>);
 
 impl ForeignRoutes {
-    pub(super) fn of(laid: &Overlaid, config: &RoutingConfig) -> Self {
+    pub(super) fn of(laid: &PlannedRoutes, config: &RoutingConfig) -> Self {
         let mut found = Self::default();
         if !laid.edited.is_empty() {
             found.add(&laid.objects, &laid.edited, config);

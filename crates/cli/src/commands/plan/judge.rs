@@ -13,7 +13,7 @@ use super::routing_inputs::RoutingInputs;
 use super::{PlanRequest, attribution, visitors};
 use crate::cloudflare::replay::Replay;
 use crate::preview::routes::RoutingPlan;
-use crate::preview::routing_objects::{Live, Overlaid};
+use crate::preview::routing_objects::{Live, PlannedRoutes};
 
 /// What a plan keeps of its baseline.
 struct Compared {
@@ -160,5 +160,5 @@ impl Planner<'_> {
 fn touches_hosts(findings: &Findings, run: &DryRun) -> bool {
     let caused = findings.objects.iter().filter(|object| !object.is_anyway && !object.actions.is_empty());
     caused.map(|object| &object.member).chain(&run.overlay.edited).any(gaps::may_affect_hosts)
-        || run.laid.as_ref().is_some_and(Overlaid::has_changes)
+        || run.laid.as_ref().is_some_and(PlannedRoutes::has_changes)
 }

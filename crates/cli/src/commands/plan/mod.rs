@@ -62,7 +62,7 @@ use crate::cluster;
 use crate::manifest::{self, Manifest};
 use crate::output::{Progress, ProgressHandle, Style, format, terminal};
 use crate::preview::inventory::Inventory;
-use crate::preview::routing_objects::{self, Live, Overlaid};
+use crate::preview::routing_objects::{self, Live, PlannedRoutes};
 
 /// The exit code when there are, or may be, changes and no resource is blocked.
 const CHANGES: u8 = 2;
@@ -203,7 +203,7 @@ async fn inventory(
             Err(error @ cluster::ClusterError::MissingCrds(_)) if kinds.is_empty() => {
                 let live = Live::read(&client, &server, &EVERYWHERE, handle).await;
                 let gateways = cluster::list::watched(&client, &server, GATEWAY, &EVERYWHERE);
-                if !live.is_ok_and(|live| Overlaid::over(live).has_routes())
+                if !live.is_ok_and(|live| PlannedRoutes::over(live).has_routes())
                     && gateways.await.unwrap_or_default().is_empty()
                 {
                     return Err(error);

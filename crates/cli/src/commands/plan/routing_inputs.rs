@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::names::gateway::CONTROLLER_PREFIX;
-use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PUBLISHER_KIND, TUNNEL_KIND};
 use operator::Config;
 use operator::cache::scope::EVERYWHERE;
 use operator::preview::Extent;
@@ -41,7 +41,7 @@ fn need(
     }
     let named = question.manifests.iter().filter_map(|manifest| manifest.object["kind"].as_str());
     let named: BTreeSet<&str> = named.collect();
-    let is_about_tunnels = |kind: &str| [PARAMETERS_KIND, CONFIGURATION_KIND].contains(&kind);
+    let is_about_tunnels = |kind: &str| [TUNNEL_KIND, CONFIGURATION_KIND].contains(&kind);
     let there = inventory.into_iter().flat_map(|inventory| inventory.objects.keys());
     let present = BTreeSet::from_iter(there.map(|member| member.kind).chain(named.iter().copied()));
     let has_tunnels = present.iter().copied().any(is_about_tunnels);

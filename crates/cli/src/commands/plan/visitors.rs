@@ -14,7 +14,7 @@ use super::overlay::Overlay;
 use super::people;
 use crate::output::{Style, Tone, harmless};
 use crate::preview::routes::ANYWAY;
-use crate::preview::routing_objects::Overlaid;
+use crate::preview::routing_objects::PlannedRoutes;
 
 /// The hosts that are named for one cause. An edit of a tunnel can have thousands, which `--verbose` and JSON list.
 const HOSTS_SHOWN: usize = 10;
@@ -26,12 +26,12 @@ const STOPPING_PHASES: [&str; 3] = ["firewall", "ratelimit", "redirect"];
 const FIRST_EFFECTS: [Effect; 4] = [Effect::Down, Effect::Public, Effect::AdmitsMore, Effect::Withdrawn];
 
 /// Whether a dry run has changed an object of a kind that a trace reads.
-pub(super) fn is_affected(preview: &Preview, overlay: &Overlay, laid: Option<&Overlaid>) -> bool {
+pub(super) fn is_affected(preview: &Preview, overlay: &Overlay, laid: Option<&PlannedRoutes>) -> bool {
     let writes = preview.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
     let written = writes.flat_map(|act| &act.parts).map(|part| &part.member);
     // The members without a kind are those of routing.
     written.chain(&overlay.edited).any(|member| kinds::kind(member.kind).is_none_or(is_read))
-        || laid.is_some_and(Overlaid::has_changes)
+        || laid.is_some_and(PlannedRoutes::has_changes)
 }
 
 /// Whether a kind is a rule that blocks or redirects requests, or a list for such rules.

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use http::Request;
 use http::header::CONTENT_TYPE;
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -71,7 +71,7 @@ pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Ve
     let check = check.filter(|row| row.reason.is_none() || row.has_failed());
     let accepts_host = check.map(|row| row.exchanges.iter().any(|(_, exchange)| exchange.has_written()));
     let names_version = account.guard.lock().names_version();
-    let reports_version = if has_passed(outcome, PARAMETERS_KIND) {
+    let reports_version = if has_passed(outcome, TUNNEL_KIND) {
         connectors_report_applied_version(account).await
     } else {
         None
@@ -92,7 +92,7 @@ pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Ve
         ("api-version", ACCOUNT, "Cloudflare accepts the API version that kflare names", Some(names_version)),
         (
             "connector-version",
-            PARAMETERS_KIND,
+            TUNNEL_KIND,
             "a connected cloudflared shows the version of the configuration that it has applied",
             reports_version,
         ),

@@ -1,7 +1,7 @@
 //! The calls that reveal whether kflare's assumptions about Cloudflare's API hold.
 
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::{BALANCER_KIND, MONITOR_KIND, PARAMETERS_KIND, POOL_KIND};
+use kinds::names::routing::{BALANCER_KIND, MONITOR_KIND, POOL_KIND, TUNNEL_KIND};
 use plan::shape::has_user_tables;
 use serde_json::{Value, json};
 
@@ -25,7 +25,7 @@ pub(super) struct Probe {
 
 const POLICY: (&str, &str) = ("AccessPolicy", "{name}");
 const APP: (&str, &str) = ("AccessApplication", "{name}.{zone}");
-const TUNNEL: (&str, &str) = (PARAMETERS_KIND, "{name}");
+const TUNNEL: (&str, &str) = (TUNNEL_KIND, "{name}");
 const NEW_POOL: (&str, &str) = (POOL_KIND, "{name}");
 const NEW_BALANCER: (&str, &str) = (BALANCER_KIND, "{name}.{zone}");
 

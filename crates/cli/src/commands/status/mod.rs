@@ -17,7 +17,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use operator::telemetry::log;
 use plan::trace::{State, follow};
 
@@ -97,7 +97,7 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
     operator.message.extend(snapshot.events.is_leader_new.then(|| format!("; {JUST_STARTED}")));
     let host_check = trace::host_check::last_check(snapshot);
     // Without the Tunnels, this cluster's own would look like another.
-    let other_tunnels = if snapshot.unread.contains_key(PARAMETERS_KIND) {
+    let other_tunnels = if snapshot.unread.contains_key(TUNNEL_KIND) {
         BTreeMap::new()
     } else {
         trace::other_tunnels::of(&facts, &hosts)

@@ -20,7 +20,7 @@ use std::sync::Arc;
 use anyhow::{Context, bail};
 use jiff::Timestamp;
 use kinds::names::connector;
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
 use operator::preview::uninstall::{
     ConnectorObject, Uninstaller, connectors_of_tunnels, default_tunnel_connector,
 };
@@ -447,7 +447,7 @@ impl Uninstall {
             }
             leaving.send(&notes, &routes.tokens).await?;
             self.delete_resources(leaving, APPLICATION_KIND, &logins).await?;
-            self.delete_resources(leaving, PARAMETERS_KIND, &own_tunnels).await?;
+            self.delete_resources(leaving, TUNNEL_KIND, &own_tunnels).await?;
             if held.is_empty() {
                 self.forget_gateways(leaving).await?;
             }

@@ -14,7 +14,7 @@ use kinds::cloudflared::Configuration;
 use kinds::hooks::domain_name;
 use kinds::json::text;
 use kinds::names::API_VERSION;
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::table::Parents;
 use plan::model::desired::Desired;
 use serde_json::{Value, json};
@@ -76,7 +76,7 @@ fn convert_parsed(
         json!({ "name": name, "accountRef": { "name": account }, "cloudflared": { "managed": true } });
     let verifier = Verifier::new(namespace).map_err(|status| anyhow!("{}", status.message))?;
     let mut manifests = String::new();
-    for (kind, spec) in [(PARAMETERS_KIND, tunnel), (CONFIGURATION_KIND, spec)] {
+    for (kind, spec) in [(TUNNEL_KIND, tunnel), (CONFIGURATION_KIND, spec)] {
         let manifest = json!({ "apiVersion": API_VERSION, "kind": kind, "metadata": metadata, "spec": spec });
         let admitted = verifier.admitted(&manifest).map_err(anyhow::Error::msg)?;
         if let Some(kind) = kinds::kind(kind).filter(|kind| kind.name == CONFIGURATION_KIND) {

@@ -11,6 +11,7 @@ use super::target::{self, Naming};
 use super::{RecordType, TUNNEL, ZONE, address, encoding, settings, structured, text, zone_name};
 use crate::hooks::{domain_name, json_field};
 use crate::json;
+use crate::names::routing::TUNNEL_KIND;
 use crate::table::{Parents, SpecError, invalid};
 
 /// The TTL range across all plans (Cloudflare error 9021). Values below 60 require Enterprise.
@@ -18,8 +19,6 @@ const TTL_SECONDS: RangeInclusive<u64> = 30..=86_400;
 /// A priority is 16 bits (RFC 1035, 3.3.9 for MX; RFC 7553, 4.2 for URI).
 const PRIORITY_MAX: u64 = 65_535;
 
-/// The kind that `tunnelRef` names.
-pub(super) const TUNNEL_KIND: &str = "Tunnel";
 /// Suffix that turns a tunnel ID into the tunnel's hostname.
 pub(super) const TUNNEL_HOSTS: &str = ".cfargotunnel.com";
 

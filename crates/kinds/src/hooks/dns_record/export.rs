@@ -2,12 +2,13 @@
 
 use serde_json::{Map, Value, json};
 
-use super::body::{TUNNEL_HOSTS, TUNNEL_KIND};
+use super::body::TUNNEL_HOSTS;
 use super::settings::SETTINGS;
 use super::{TUNNEL, text};
 use crate::export::{Export, Exported};
 use crate::hooks::domain_name;
 use crate::json;
+use crate::names::routing::TUNNEL_KIND;
 
 /// The fields that have the same name and form in a spec and in a normalized record.
 const COPIED: [&str; 8] = ["type", "content", "data", "priority", "ttl", "proxied", "comment", "tags"];

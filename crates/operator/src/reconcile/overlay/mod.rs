@@ -50,7 +50,7 @@ pub(crate) type Collection = (&'static str, String);
 
 /// The writes simulated so far. Clones share the same state.
 #[derive(Clone, Debug, Default)]
-pub struct Overlay {
+pub struct SimulatedWrites {
     inner: Arc<Mutex<Inner>>,
     /// Whether Cloudflare validates each new or changed rule before its write is simulated.
     validates_rules: bool,
@@ -87,7 +87,7 @@ struct WrittenSecret {
     value: Secret,
 }
 
-impl Overlay {
+impl SimulatedWrites {
     /// Answers a read from the overlay if it concerns a written object, or a parent that does not exist yet. Returns
     /// `None` if the read must be sent to Cloudflare.
     #[must_use]

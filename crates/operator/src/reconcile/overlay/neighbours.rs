@@ -16,7 +16,7 @@ use plan::shape::Losses;
 use plan::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write};
 use serde_json::Value;
 
-use super::{Collection, Inner, Overlay, absent, place};
+use super::{Collection, Inner, SimulatedWrites, absent, place};
 
 /// What the overlay remembers for these predictions.
 #[derive(Debug, Default)]
@@ -39,7 +39,7 @@ struct Create {
     registry: Option<Arc<Registry>>,
 }
 
-impl Overlay {
+impl SimulatedWrites {
     /// Returns the IDs of the objects that the plan has deleted or updated, such as a route that got another Worker. Only
     /// a snapshot with a deletion needs them.
     pub(crate) fn written_ids(&self, snapshot: &Snapshot) -> BTreeSet<String> {

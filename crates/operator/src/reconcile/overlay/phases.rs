@@ -8,7 +8,7 @@ use plan::shape::validation_request;
 use plan::{Act, MemberId, ReadResponse, Snapshot, UnitKey, Write};
 use serde_json::Value;
 
-use super::{Inner, Overlay, absent};
+use super::{Inner, SimulatedWrites, absent};
 use crate::cache::Cache;
 
 /// The rules of one zone and phase, before and after the planned writes.
@@ -24,7 +24,7 @@ pub struct PhaseOrder {
     pub after: Vec<ListedRule>,
 }
 
-impl Overlay {
+impl SimulatedWrites {
     /// Returns an empty overlay. If `validates_rules` is true, rules are sent to Cloudflare for validation.
     #[must_use]
     pub fn new(validates_rules: bool) -> Self {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use plan::audit::ChangeRecord;
 use plan::{Hold, MemberId};
 
-use super::Overlay;
+use super::SimulatedWrites;
 use crate::credentials::Tokens;
 
 /// The details collected from the reconciles of a dry run.
@@ -29,7 +29,7 @@ pub(crate) struct PredictedState {
     pub(crate) published: Vec<(MemberId, ChangeRecord)>,
 }
 
-impl Overlay {
+impl SimulatedWrites {
     /// Runs a closure that reads or updates the predicted state.
     pub(crate) fn predicted<T>(&self, draw: impl FnOnce(&mut PredictedState) -> T) -> T {
         draw(&mut self.lock().predicted)

@@ -18,11 +18,11 @@ use plan::routing::source::unit_of;
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, Write};
 use serde_json::Value;
 
-use super::{Collection, Inner, Overlay, wire};
+use super::{Collection, Inner, SimulatedWrites, wire};
 use crate::cache::Source;
 use crate::state::Shared;
 
-impl Overlay {
+impl SimulatedWrites {
     /// Answers a read from the overlay or from a cached response. Returns `None` if it must be sent to Cloudflare.
     pub(crate) fn cached_response(&self, place: &Collection, read: &Read) -> Option<ReadResponse> {
         self.answer_at(place, read).or_else(|| self.recorded_response(place, read, true))

@@ -9,7 +9,7 @@ pub(crate) mod objects;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::connector::{
@@ -48,10 +48,9 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
         };
         let exists = state.connectors.has_deployment(&tunnel, has_usual_deployment);
         let is_watched =
-            |key: &Key| !state.cache.is_unwatched(&MemberId { kind: PARAMETERS_KIND, key: key.clone() });
-        let labelled = state
-            .connectors
-            .tunnels_of(&tunnel, |key| state.cache.get(PARAMETERS_KIND, key).found().is_some());
+            |key: &Key| !state.cache.is_unwatched(&MemberId { kind: TUNNEL_KIND, key: key.clone() });
+        let labelled =
+            state.connectors.tunnels_of(&tunnel, |key| state.cache.get(TUNNEL_KIND, key).found().is_some());
         let labelled = Vec::from_iter(labelled.into_iter().filter(is_watched));
         (index.connector_need(&tunnel, &labelled, exists, &state.cache), index.changes())
     };
@@ -290,15 +289,15 @@ fn of_tunnel<'w>(
     key: &Key,
     id: &str,
 ) -> Result<ConnectorState<'w>, ReconcileError> {
-    let found = work.context.shared.lock().cache.get(PARAMETERS_KIND, key);
+    let found = work.context.shared.lock().cache.get(TUNNEL_KIND, key);
     let Lookup::Found(object) = found else {
-        return Err(ReconcileError::fault(format!("{PARAMETERS_KIND} {key} no longer exists")));
+        return Err(ReconcileError::fault(format!("{TUNNEL_KIND} {key} no longer exists")));
     };
     let labels = work.context.shared.lock().cache.namespace_labels(&key.namespace);
     let (uid, namespace) =
         (object.metadata.uid.clone(), namespace_owner::reference(&key.namespace, labels.found()));
     let location = Location::Tunnel { tunnel: key.clone(), uid, namespace, id: id.to_owned() };
-    let about = kinds::kind(PARAMETERS_KIND).map(|kind| (object::api_resource(kind), object));
+    let about = kinds::kind(TUNNEL_KIND).map(|kind| (object::api_resource(kind), object));
     Ok((location, ConnectorObjects::of_tunnel(work, key), None, about))
 }
 

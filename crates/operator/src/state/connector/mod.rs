@@ -8,7 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::names::{self, connector as key};
 use kinds::{Key, Reason};
 use kube::core::PartialObjectMeta;
@@ -152,7 +152,7 @@ impl State {
     /// connections.
     pub(crate) fn connector_of(&self, tunnel: &MemberId) -> Option<Key> {
         self.active_index()?.settings.config.connector.as_ref()?;
-        let kind = kinds::kind(PARAMETERS_KIND).filter(|kind| kind.name == tunnel.kind)?;
+        let kind = kinds::kind(TUNNEL_KIND).filter(|kind| kind.name == tunnel.kind)?;
         let object = self.cache.get(kind.name, &tunnel.key);
         let id = object.found()?.status_str(kind.identity.status)?;
         let name = format!("{}{}", tunnel.key.name, key::SUFFIX);
@@ -176,8 +176,8 @@ impl State {
         let before = self.connectors.rows.remove(&(of, key.clone()));
         if before.is_some() {
             let name = key.name.strip_suffix(key::SUFFIX).filter(|_| of.whose == WatchScope::Tunnels);
-            let tunnel = name
-                .map(|name| MemberId { kind: PARAMETERS_KIND, key: Key::new(key.namespace.clone(), name) });
+            let tunnel =
+                name.map(|name| MemberId { kind: TUNNEL_KIND, key: Key::new(key.namespace.clone(), name) });
             self.wake_all(tunnel.into_iter().filter(|it| self.cache.is_going(it)).collect());
             self.wake_for_change(of, key, [before, None]);
         }

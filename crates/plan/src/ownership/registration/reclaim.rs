@@ -7,7 +7,7 @@
 //!
 //! The second row needs an object that only predecessors hold.
 
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::table::Parents;
 use kinds::{Reason, names};
 use serde_json::Value;
@@ -74,7 +74,7 @@ fn may_take_other_key(member: &Member) -> bool {
 /// Returns true if the registry's ID identifies the member's object whatever its key. The clusters of a pair give one Tunnel
 /// resource different tunnels.
 fn follows_id(member: &Member) -> bool {
-    member.kind.identity.renames && member.kind.name != PARAMETERS_KIND
+    member.kind.identity.renames && member.kind.name != TUNNEL_KIND
 }
 
 /// Returns true if this owner holds the object for this very resource, and an update can give it the spec's key.

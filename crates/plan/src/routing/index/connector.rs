@@ -1,6 +1,6 @@
 //! Decides which tunnels need a connector, and caches the tokens that the connectors run with.
 
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::{Key, Resource};
 
 use super::requested::asks_for_connector;
@@ -43,7 +43,7 @@ impl Index {
         cache: &dyn Resources,
     ) -> ConnectorNeed {
         let is_gone =
-            |key: &&Key| self.watched.leads.is_some() && cache.get(PARAMETERS_KIND, key) == Lookup::Missing;
+            |key: &&Key| self.watched.leads.is_some() && cache.get(TUNNEL_KIND, key) == Lookup::Missing;
         if let Some(key) = labelled.iter().find(is_gone)
             && !self.is_only_way_in(id)
             && !self.memory.requests.awaits_successor(id, key)
@@ -93,7 +93,7 @@ impl Index {
             (None, Some(key)) => key,
             (None, None) => return ConnectorNeed::None,
         };
-        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, key) else { return ConnectorNeed::Keep };
+        let Lookup::Found(object) = cache.get(TUNNEL_KIND, key) else { return ConnectorNeed::Keep };
         if tunnel_id(&object) != Some(id) || self.needs_connector(key, cache) {
             return ConnectorNeed::None;
         }
@@ -119,7 +119,7 @@ impl Index {
         }
         let private_routes = kinds::KINDS.iter().filter(|kind| kind.hooks.tenancy.reach.is_some());
         let is_this_tunnel =
-            |(kind, key): &(&str, Key)| *kind == PARAMETERS_KIND && cache.external_id(kind, key) == Some(id);
+            |(kind, key): &(&str, Key)| *kind == TUNNEL_KIND && cache.external_id(kind, key) == Some(id);
         if private_routes
             .flat_map(|kind| cache.all(kind.name))
             .any(|route| cache.references(&route).iter().any(is_this_tunnel))
@@ -181,7 +181,7 @@ impl Index {
     /// The connector of a Tunnel that is being deleted is maintained only while routes use it.
     fn needs_connector(&self, key: &Key, cache: &dyn Resources) -> bool {
         let source = TunnelSource::Tunnel(key.clone());
-        let is_going = cache.get(PARAMETERS_KIND, key).found().is_some_and(Resource::is_deleting);
+        let is_going = cache.get(TUNNEL_KIND, key).found().is_some_and(Resource::is_deleting);
         if !self.may_be_named(key) {
             // The class may be recreated shortly. Keep the connector for as long as hosts may point to the tunnel.
             return !is_going && self.of(&source).is_some_and(|served| served.ours().is_some());
@@ -220,10 +220,9 @@ impl Index {
         let is_outdated = |tunnel: &Resource| {
             is_available.is_some_and(|is_up| is_up != (tunnel.status_str("/status") == Some("healthy")))
         };
-        let outdated = changed
-            .into_iter()
-            .filter(|key| cache.get(PARAMETERS_KIND, key).found().is_some_and(is_outdated));
-        wakes.extend(outdated.map(|key| MemberId { kind: PARAMETERS_KIND, key }));
+        let outdated =
+            changed.into_iter().filter(|key| cache.get(TUNNEL_KIND, key).found().is_some_and(is_outdated));
+        wakes.extend(outdated.map(|key| MemberId { kind: TUNNEL_KIND, key }));
     }
 
     /// The cached token of a tunnel that serves routes or asks for a connector.

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 use kinds::Key;
 use kinds::hooks::domain_name::{canonical, is_below};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 
 use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
@@ -44,7 +44,7 @@ impl Index {
     #[must_use]
     pub fn dependents(&self, member: &MemberId) -> Vec<Dependent> {
         let source = match self.default_account() {
-            _ if member.kind == PARAMETERS_KIND => TunnelSource::Tunnel(member.key.clone()),
+            _ if member.kind == TUNNEL_KIND => TunnelSource::Tunnel(member.key.clone()),
             Some(account) if account == *member => TunnelSource::Default,
             _ => return Vec::new(),
         };
@@ -97,9 +97,9 @@ impl Index {
     /// object: those routes, and the deleted ones.
     #[must_use]
     pub fn former_dependents(&self, tunnel: &Member) -> usize {
-        let applies = tunnel.kind.name == PARAMETERS_KIND && !tunnel.wanted_by.is_empty();
+        let applies = tunnel.kind.name == TUNNEL_KIND && !tunnel.wanted_by.is_empty();
         let view = applies.then(|| self.view()).flatten().unwrap_or_default();
-        let is_next = |key: &Key| tunnel.wanted_by.contains(&format!("{PARAMETERS_KIND} {key}"));
+        let is_next = |key: &Key| tunnel.wanted_by.contains(&format!("{TUNNEL_KIND} {key}"));
         let moved = view.class_tunnels.iter().filter(|(_, named)| is_next(named)).map(|(key, _)| key);
         let all = view.exposed.iter().map(|one| &one.exposed.route.key).chain(view.released.keys());
         let deleted = all.filter(|key| self.is_deleted(key));
@@ -156,7 +156,7 @@ impl Index {
 
     /// The resources that are being deleted and may be waiting for routes.
     pub(crate) fn waiting(&self, cache: &dyn Resources) -> BTreeSet<MemberId> {
-        let all = [PARAMETERS_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
+        let all = [TUNNEL_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
         all.chain(self.default_account()).filter(|member| cache.is_going(member)).collect()
     }
 
@@ -175,7 +175,7 @@ impl Index {
             return self.tenants_of_zone(member, cache);
         }
         let id = cache.external_id(member.kind, &member.key);
-        if member.kind != PARAMETERS_KIND || !id.is_some_and(|id| self.is_default_tunnel_id(id, cache)) {
+        if member.kind != TUNNEL_KIND || !id.is_some_and(|id| self.is_default_tunnel_id(id, cache)) {
             return Vec::new();
         }
         let Some(view) = self.view() else { return unlisted() };

@@ -47,7 +47,7 @@ mod watched;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::LOGIN;
-use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
+use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PUBLISHER_KIND, TUNNEL_KIND};
 use kinds::{Key, Resource};
 
 pub use self::connector::ConnectorNeed;
@@ -126,7 +126,7 @@ impl Index {
     /// Whether every kind that routing reads has been listed, including Tunnels and applications.
     #[must_use]
     pub fn is_ready_to_reconcile(&self, cache: &dyn Resources) -> bool {
-        let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(PARAMETERS_KIND);
+        let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(TUNNEL_KIND);
         self.is_synced()
             && [PUBLISHER_KIND, BALANCER_KIND]
                 .iter()

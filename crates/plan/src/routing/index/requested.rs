@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Reason, Resource};
 
 use super::token::CachedToken;
@@ -47,9 +47,9 @@ impl Requests {
     ) {
         let mut before = std::mem::take(&mut self.0);
         let mut wake = |id: &str| wakes.push(Projection::Connector.member(Key::new("", id)));
-        for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
-            let tunnel = cache.get(PARAMETERS_KIND, &key);
-            let (Some(tunnel), Some(id)) = (tunnel.found(), cache.external_id(PARAMETERS_KIND, &key)) else {
+        for MemberId { key, .. } in cache.all(TUNNEL_KIND) {
+            let tunnel = cache.get(TUNNEL_KIND, &key);
+            let (Some(tunnel), Some(id)) = (tunnel.found(), cache.external_id(TUNNEL_KIND, &key)) else {
                 continue;
             };
             if !asks_for_connector(tunnel) || default_tunnel.contains(&key) {
@@ -104,8 +104,8 @@ impl Requests {
 
 /// Whether a Tunnel asks for a connector. One that is being deleted does not.
 pub(super) fn asks_for_connector(tunnel: &Resource) -> bool {
-    let asks = kinds::kind(PARAMETERS_KIND)
-        .is_some_and(|kind| (kind.hooks.tenancy.asks_for_cloudflared)(&tunnel.spec));
+    let asks =
+        kinds::kind(TUNNEL_KIND).is_some_and(|kind| (kind.hooks.tenancy.asks_for_cloudflared)(&tunnel.spec));
     asks && !tunnel.is_deleting()
 }
 

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::token::Secret;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource, names};
 
 use super::last_sync::{Declared, LastRulesSync, OwnedTunnel, TunnelOwnership};
@@ -191,7 +191,7 @@ impl Index {
         self.refresh_parameters(cache, wakes);
         self.refresh_publishers(cache, wakes);
         self.refresh_network_grants(cache, wakes);
-        if !has_kinds || !cache.is_ready_for(PARAMETERS_KIND) {
+        if !has_kinds || !cache.is_ready_for(TUNNEL_KIND) {
             self.watched.leads = (!has_kinds).then(BTreeMap::new);
             woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
             return;
@@ -199,8 +199,8 @@ impl Index {
         let named = self.watched.topology.tunnels();
         let (mut leads, mut served) = (BTreeMap::new(), BTreeSet::from([TunnelSource::Default]));
         let mut default_tunnel = BTreeSet::new();
-        for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
-            let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { continue };
+        for MemberId { key, .. } in cache.all(TUNNEL_KIND) {
+            let Lookup::Found(object) = cache.get(TUNNEL_KIND, &key) else { continue };
             if object.is_deleting() && !object.has_finalizer() {
                 // Without its finalizer the Tunnel cannot wait for routes, so anything routed to it would be
                 // orphaned.
@@ -253,7 +253,7 @@ impl Index {
 
     /// Tells the topology which Tunnels and CloudflareAccounts exist.
     fn refresh_parameters(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
-        let all = [PARAMETERS_KIND, account_kind()].into_iter().flat_map(|kind| cache.all(kind));
+        let all = [TUNNEL_KIND, account_kind()].into_iter().flat_map(|kind| cache.all(kind));
         let all = all.filter_map(|one| Some((one.kind, cache.get(one.kind, &one.key).found()?.clone())));
         if self.watched.gateway_api == GatewayApi::On
             && self.is_ready_to_reconcile(cache)
@@ -373,14 +373,14 @@ impl Index {
     fn is_claimed_by_name(&self, tunnel: &str, name: &str, cache: &dyn Resources) -> bool {
         let account = self.of(&TunnelSource::Default).and_then(|served| served.account.as_ref());
         let is_named = |claim: Claim| {
-            let of_claim = cache.get(PARAMETERS_KIND, &claim.member.key);
+            let of_claim = cache.get(TUNNEL_KIND, &claim.member.key);
             let Some(object) = of_claim.found() else { return false };
             let elsewhere = facts(cache, &claim.member.key, object).account;
             let is_elsewhere = account.is_some() && elsewhere.is_some() && account != elsewhere.as_ref();
             object.spec_str("/name") == Some(name) && !is_elsewhere
         };
         let is_known = self.of(&TunnelSource::Default).is_some_and(|served| served.tunnel.is_some());
-        !is_known && cache.claims(PARAMETERS_KIND, &[tunnel]).into_values().flatten().any(is_named)
+        !is_known && cache.claims(TUNNEL_KIND, &[tunnel]).into_values().flatten().any(is_named)
     }
 
     /// Queues a tunnel. Its reconcile in turn queues its zones, rules and connector.
@@ -398,7 +398,7 @@ impl Index {
     pub fn tunnel_is_missing(&self, source: &TunnelSource, wakes: &mut Wakes) {
         match source {
             TunnelSource::Default | TunnelSource::Previous(_) => self.wake_tunnel(source, wakes),
-            TunnelSource::Tunnel(key) => wakes.push(MemberId { kind: PARAMETERS_KIND, key: key.clone() }),
+            TunnelSource::Tunnel(key) => wakes.push(MemberId { kind: TUNNEL_KIND, key: key.clone() }),
         }
     }
 
@@ -413,7 +413,7 @@ impl Index {
             }
             (TunnelSource::Default | TunnelSource::Previous(_), _) => false,
             (TunnelSource::Tunnel(key), _) => {
-                let tunnel = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
+                let tunnel = MemberId { kind: TUNNEL_KIND, key: key.clone() };
                 cache.references(&tunnel).contains(&(account.kind, account.key.clone()))
             }
         };
@@ -452,12 +452,12 @@ fn facts(cache: &dyn Resources, key: &Key, object: &Resource) -> CachedTunnel {
     let name = object.spec_str("/name").unwrap_or_default().to_owned();
     let tunnel = tunnel_id(object).map(|id| TunnelName { id: id.to_owned(), name });
     let recorded = object.annotation(names::TUNNEL_TAKEN).map(str::to_owned);
-    let (account, failure) = match cache.account_id(PARAMETERS_KIND, key) {
+    let (account, failure) = match cache.account_id(TUNNEL_KIND, key) {
         Ok(account) => (Some(account), None),
         Err(why) => (None, Some(why)),
     };
     let not_there =
-        || format!("{PARAMETERS_KIND} {key} has no tunnel in Cloudflare yet; see its Ready condition");
+        || format!("{TUNNEL_KIND} {key} has no tunnel in Cloudflare yet; see its Ready condition");
     let failure = failure.or_else(|| tunnel.is_none().then(not_there));
     CachedTunnel { account, tunnel, recorded, failure, is_awaited: object.condition().is_none() }
 }
@@ -473,5 +473,5 @@ fn is_awaited(cache: &dyn Resources, access: &DefaultTunnelAccess) -> bool {
 
 /// The ID of the Cloudflare tunnel in a Tunnel's status.
 pub(super) fn tunnel_id(object: &Resource) -> Option<&str> {
-    object.status_str(kinds::kind(PARAMETERS_KIND)?.identity.status)
+    object.status_str(kinds::kind(TUNNEL_KIND)?.identity.status)
 }

@@ -184,7 +184,7 @@ pub(crate) fn status(source: &RouteSource, route: &Resource, fields: &Value) -> 
 /// Creates the Tunnel resource of a Gateway, which has the same namespace and name. A manifest without a spec is a patch.
 pub(crate) fn create_tunnel(gateway: &MemberId, manifest: Value) -> Act {
     let verb = if manifest["spec"].is_null() { Verb::Patch } else { Verb::Create };
-    let patch = Patch::merge(Target::Kind(names::PARAMETERS_KIND), gateway.key.clone(), manifest);
+    let patch = Patch::merge(Target::Kind(names::TUNNEL_KIND), gateway.key.clone(), manifest);
     kubernetes(gateway, Write::Prepare, Patch { verb, ..patch })
 }
 
@@ -199,7 +199,7 @@ pub(super) fn write_application(member: &MemberId, verb: Verb, key: Key, body: V
 pub fn annotate_tunnel(member: &MemberId, object: &Resource, (key, value): (&str, Option<&str>)) -> Act {
     let body = json!({ "metadata": { "uid": object.metadata.uid, "annotations": { key: value } } });
     let write = if value.is_some() { Write::Claim } else { Write::UpdateAnnotations };
-    kubernetes(member, write, Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body))
+    kubernetes(member, write, Patch::merge(Target::Kind(names::TUNNEL_KIND), object.key(), body))
 }
 
 /// Sets or removes an annotation on kflare's Lease, which is created unless it `exists`.

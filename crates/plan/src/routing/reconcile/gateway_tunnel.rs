@@ -2,7 +2,7 @@
 //! Tunnel of the next Gateway with that namespace and name adopts it.
 
 use kinds::names::gateway::TUNNEL_LABEL;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
@@ -24,8 +24,7 @@ pub(super) fn create(gateway: &Resource, seen: &Answers, cx: &UnitContext<'_>) -
     };
     if let Some(id) = recorded_tunnels::of_gateway(seen.cluster(ClusterQuery::Lease)?, &gateway.key()) {
         // The user may have adopted the tunnel for something else meanwhile.
-        let has_tunnel =
-            cx.resources.claims(PARAMETERS_KIND, &[id]).values().any(|claims| !claims.is_empty());
+        let has_tunnel = cx.resources.claims(TUNNEL_KIND, &[id]).values().any(|claims| !claims.is_empty());
         if !has_tunnel && cx.index.source_of(id).is_none() {
             adopt_retained(&mut manifest, id);
         }
@@ -63,7 +62,7 @@ fn is_full(annotations: &Value) -> bool {
 
 /// The ID of the tunnel that kflare's Tunnel for this Gateway would leave in Cloudflare.
 fn retained_id(gateway: &Key, cx: &UnitContext<'_>) -> Option<String> {
-    let (kind, tunnel) = (kinds::kind(PARAMETERS_KIND)?, cx.resources.get(PARAMETERS_KIND, gateway));
+    let (kind, tunnel) = (kinds::kind(TUNNEL_KIND)?, cx.resources.get(TUNNEL_KIND, gateway));
     let tunnel = tunnel.found()?;
     if tunnel.label(TUNNEL_LABEL).is_none()
         || !policy::is_retained(kind, tunnel, cx.index.settings.default_deletion)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::json::as_items;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 
 use super::step::{Flow, end};
 use super::unit::UnitContext;
@@ -88,5 +88,5 @@ fn has_only_foreign_hosts(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flo
 
 /// A user may have edited the Lease, and other text could address another endpoint.
 pub(super) fn is_tunnel_id(text: &str) -> bool {
-    kinds::kind(PARAMETERS_KIND).is_some_and(|kind| is_id_of(kind, text))
+    kinds::kind(TUNNEL_KIND).is_some_and(|kind| is_id_of(kind, text))
 }

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::listing::abridged;
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::names::{DEFAULT_TUNNEL, TUNNEL_TAKEN};
 use serde_json::Value;
 
@@ -199,9 +199,9 @@ pub(super) fn annotation(
     let TunnelSource::Tunnel(key) = source else {
         return Ok(seen.cluster(ClusterQuery::Lease)?[name].as_str().map(str::to_owned));
     };
-    match cx.resources.get(PARAMETERS_KIND, key) {
+    match cx.resources.get(TUNNEL_KIND, key) {
         Lookup::Unknown(why) => {
-            Err(ReconcileError::fault(format!("cannot read {PARAMETERS_KIND} {key}: {why}")).into())
+            Err(ReconcileError::fault(format!("cannot read {TUNNEL_KIND} {key}: {why}")).into())
         }
         tunnel => Ok(tunnel.found().and_then(|tunnel| tunnel.annotation(name)).map(str::to_owned)),
     }
@@ -220,8 +220,8 @@ pub(super) fn annotate(
         let lease = Key::new(&cx.index.settings.config.namespace, cx.index.settings.config.lease);
         return Ok(acts::annotate_lease(&seen.member, lease, exists, annotation));
     };
-    match cx.resources.get(PARAMETERS_KIND, key) {
+    match cx.resources.get(TUNNEL_KIND, key) {
         Lookup::Found(object) => Ok(acts::annotate_tunnel(&seen.member, &object, annotation)),
-        _ => Err(ReconcileError::fault(format!("{PARAMETERS_KIND} {key} no longer exists")).into()),
+        _ => Err(ReconcileError::fault(format!("{TUNNEL_KIND} {key} no longer exists")).into()),
     }
 }

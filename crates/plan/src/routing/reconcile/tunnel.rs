@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use cf_api::error::Class as ErrorClass;
 use kinds::Key;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use serde_json::Value;
 
 use super::previous_tunnels::{self, is_tunnel_id};
@@ -108,7 +108,7 @@ impl Tunnel {
         // Ownership records and comments keep the name from the flags, so that a rename changes none of them.
         let tunnel = TunnelName { id: id.clone(), name: name.to_string() };
         if unusable.is_some()
-            && let Some(kind) = kinds::kind(PARAMETERS_KIND)
+            && let Some(kind) = kinds::kind(TUNNEL_KIND)
         {
             let stored = seen.get(
                 source,
@@ -236,7 +236,7 @@ impl LiveTunnel {
         if !item["deleted_at"].is_null() {
             return None;
         }
-        let unusable = kinds::kind(PARAMETERS_KIND).and_then(|kind| (kind.hooks.checks.unusable)(item));
+        let unusable = kinds::kind(TUNNEL_KIND).and_then(|kind| (kind.hooks.checks.unusable)(item));
         Some(Self { id: item["id"].as_str()?.to_owned(), name: item["name"].as_str()?.to_owned(), unusable })
     }
 }

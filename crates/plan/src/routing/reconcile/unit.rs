@@ -1,7 +1,7 @@
 //! Defines the interface of a unit, and the state and checks that all units share.
 
 use cf_api::budget::Class;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 
 use super::error::ReconcileError;
@@ -127,7 +127,7 @@ impl UnitContext<'_> {
             // In a preview, all routes are known from the start.
             _ if self.index.is_preview() => false,
             Some(TunnelSource::Tunnel(key)) => {
-                let member = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
+                let member = MemberId { kind: TUNNEL_KIND, key: key.clone() };
                 self.resources.is_going(&member) && (self.is_running)(&member)
             }
             source => source.is_none(),

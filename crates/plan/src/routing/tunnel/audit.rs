@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use serde_json::{Value, json};
 
 use super::change::{differing, fields};
@@ -102,7 +102,7 @@ pub(crate) fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<Chan
     let record = |is_confirmed| ChangeRecord {
         resource: subject(None),
         action: Action::Create,
-        object_type: PARAMETERS_KIND.to_owned(),
+        object_type: TUNNEL_KIND.to_owned(),
         object: bounded(name),
         id: created_id(outcome, 0, "/id"),
         fields: Fields::of([("name", &Value::Null, &json!(name))]),

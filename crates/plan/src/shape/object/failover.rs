@@ -10,7 +10,7 @@ use cf_api::budget::Class;
 use cf_api::request::{Method, Request};
 use kinds::Reason;
 use kinds::json::{put, text};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::table::Paging;
 use serde_json::{Value, json};
 
@@ -67,7 +67,7 @@ impl<'s> Sites<'s> {
     }
 
     fn tunnel(&mut self, id: &str) -> Tunnel {
-        let listed = self.reads.list(PARAMETERS_KIND, None).into_iter().find(|tunnel| tunnel["id"] == id);
+        let listed = self.reads.list(TUNNEL_KIND, None).into_iter().find(|tunnel| tunnel["id"] == id);
         let found = match listed {
             Some(listed) => listed,
             None if self.is_read() => self.reads.find(TUNNEL, id),
@@ -198,7 +198,7 @@ impl<'s> Sites<'s> {
         else {
             return Err(Peers::Protect);
         };
-        let listed = self.reads.list(PARAMETERS_KIND, None);
+        let listed = self.reads.list(TUNNEL_KIND, None);
         let mut serving = self.own();
         serving.has_given_up = true;
         let mut standbys = Vec::new();

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kinds::Key;
 use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{in_zone, is_below};
-use kinds::names::routing::{GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND};
+use kinds::names::routing::{GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND, TUNNEL_KIND};
 
 use super::directory::Resources;
 use super::owners::is_held_by_others;
@@ -157,7 +157,7 @@ fn host_of(all: &Resources<'_>, record: &resource::Record) -> String {
 
 /// Returns the target of the CNAME records for a Tunnel, once it has an ID.
 fn target_of(all: &Resources<'_>, tunnel: &Key) -> Option<String> {
-    match &all.named(PARAMETERS_KIND, tunnel)?.details {
+    match &all.named(TUNNEL_KIND, tunnel)?.details {
         Details::Tunnel(tunnel) => tunnel.id.as_deref().map(tunnel_target),
         _ => None,
     }
@@ -275,7 +275,7 @@ pub(super) fn tunnel_origins(facts: &Facts, all: &Resources<'_>) -> Vec<(TunnelS
     let has_routes = |tunnel: &TunnelSource| match tunnel {
         TunnelSource::Default | TunnelSource::Previous(_) => true,
         TunnelSource::Tunnel(key) => {
-            let resource = all.find(PARAMETERS_KIND, &Reference::Resource(key.clone()));
+            let resource = all.find(TUNNEL_KIND, &Reference::Resource(key.clone()));
             resource.is_some_and(
                 |resource| matches!(&resource.details, Details::Tunnel(tunnel) if tunnel.is_taken),
             )

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use kinds::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
+use kinds::names::routing::{TUNNEL_DOMAIN, TUNNEL_KIND};
 use kinds::{Reason, Resource, names};
 
 use super::directory::Resources;
@@ -322,7 +322,7 @@ fn add_route(facts: &mut Facts, exposed: &Exposed, tunnel: &TunnelSource, blocke
     if exposed.standing == RouteState::Held(HoldReason::Paused) {
         facts.paused.insert(id.clone());
     }
-    let unread = facts.unknown(&[PARAMETERS_KIND, SERVICE.kind]);
+    let unread = facts.unknown(&[TUNNEL_KIND, SERVICE.kind]);
     let route = facts.routes.entry(id.clone()).or_default();
     route.was_served |= was_served(key.kind, &Resource::default(), std::iter::once(exposed));
     let held = if facts.surroundings.observes_only {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::{GATEWAY_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{GATEWAY_KIND, TUNNEL_KIND};
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
@@ -121,7 +121,7 @@ impl Manifest<'_> {
                     let Some((health, asks)) = self.explain(facts, host, paths) else { continue };
                     let class =
                         if self.source.route.is_optional { NAMESPACE } else { self.source.class.kind };
-                    (facts.unknown(&[PARAMETERS_KIND, class]).unwrap_or(health), asks)
+                    (facts.unknown(&[TUNNEL_KIND, class]).unwrap_or(health), asks)
                 }
             };
             let named = facts.hosts.entry(host.to_owned()).or_default();

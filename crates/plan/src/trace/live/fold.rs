@@ -10,8 +10,8 @@ use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
-    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND,
-    PROVIDER_KIND, RECORD_KIND,
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
+    RECORD_KIND, TUNNEL_KIND,
 };
 use serde_json::Value;
 
@@ -54,7 +54,7 @@ impl Live {
                 let named = (as_text(&object["name"]).to_owned(), pool(object));
                 self.pools.entry(parent.clone()).or_default().insert(id.to_owned(), named);
             }
-            PARAMETERS_KIND => drop(self.tunnels.insert(id.to_owned(), tunnel(parent, object))),
+            TUNNEL_KIND => drop(self.tunnels.insert(id.to_owned(), tunnel(parent, object))),
             CONFIGURATION_KIND => self.add_rules(parent, as_items(&object["config"]["ingress"])),
             _ if read.subject.is_organization() => {
                 if let Some(logins) = self.logins.get_mut(parent) {
@@ -85,7 +85,7 @@ impl Live {
             (Err(ReadFault::Api(error)), Some(id))
                 if error.class() == Class::NotFound || error.doubts_identifier() =>
             {
-                if *kind == PARAMETERS_KIND {
+                if *kind == TUNNEL_KIND {
                     let status = TunnelStatus::Missing;
                     let tunnel =
                         Tunnel { account: parent.clone(), name: id.clone(), status, is_local: false };

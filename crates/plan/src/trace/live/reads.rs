@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::request::{Method, Request};
 use kinds::hooks::access_application::split;
 use kinds::names::routing::{
-    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND,
-    PROVIDER_KIND, RECORD_KIND,
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
+    RECORD_KIND, TUNNEL_KIND,
 };
 use kinds::table::Paging;
 
@@ -221,9 +221,7 @@ impl Round<'_> {
                 (Request::new(Method::Get, kind.parent_read?.path, &[account]).ok()?, None)
             }
             Some(id) => (list.get(kind.routes.item, id)?, None),
-            None if kind.name == PARAMETERS_KIND => {
-                (list.request()?.0, Some(Paging::Pages(ALL_TUNNELS_PAGE)))
-            }
+            None if kind.name == TUNNEL_KIND => (list.request()?.0, Some(Paging::Pages(ALL_TUNNELS_PAGE))),
             None => list.request()?,
         };
         let unread = Unread { step, zone: None, message: what };
@@ -358,7 +356,7 @@ impl Round<'_> {
                 |credential: &Credential| credential.has_default_tunnel || !credential.tunnels.is_empty();
             // A failure to read another's tunnel leaves this cluster's links confirmed.
             let step = |step| if is_own(id) { step } else { Step::Origin };
-            let list = Subject::list(PARAMETERS_KIND, account);
+            let list = Subject::list(TUNNEL_KIND, account);
             let mut add = |subject, credentials, unread| {
                 if let Some(read) = self.add(subject, account, credentials, unread) {
                     read.is_optional &= !is_own(id);
@@ -367,10 +365,10 @@ impl Round<'_> {
             add(list, wanted.of_account(account, has_any), (step(Step::Tunnel), "the tunnels".into()));
             let is_used = wanted.tunnels.contains(id) || reached.iter().any(|(_, other)| *other == id);
             match live.tunnel(id) {
-                _ if !live.has_read(PARAMETERS_KIND, account) => {}
+                _ if !live.has_read(TUNNEL_KIND, account) => {}
                 // Cloudflare leaves out of the list what the token may not read.
                 None => {
-                    let subject = Subject::one(PARAMETERS_KIND, account, id);
+                    let subject = Subject::one(TUNNEL_KIND, account, id);
                     add(
                         subject,
                         wanted.of_account(account, has_it),

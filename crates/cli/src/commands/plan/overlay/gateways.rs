@@ -2,7 +2,7 @@
 //! Gateway's Tunnel, and the garbage collector deletes it.
 
 use kinds::names::gateway::PUBLISH_THROUGH;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use plan::MemberId;
 use plan::routing::model::{RoutingConfig, Watched};
@@ -15,7 +15,7 @@ use super::{Layer, OverlayError};
 use crate::cluster::gateways::crd;
 use crate::commands::plan::routing_inputs::CHART_CLASS;
 use crate::manifest::Manifest;
-use crate::preview::routing_objects::{Overlaid, kind_of, route_key};
+use crate::preview::routing_objects::{PlannedRoutes, kind_of, route_key};
 
 impl Layer<'_> {
     /// Prepares the admission of Gateway API manifests. Only the cluster's own CRDs can validate and default them.
@@ -75,8 +75,8 @@ impl Layer<'_> {
         self.overlay.traffic = Some(laid);
     }
 
-    fn own_tunnels(&mut self, laid: &Overlaid, topology: &Topology) {
-        let Some(kind) = kinds::kind(PARAMETERS_KIND) else { return };
+    fn own_tunnels(&mut self, laid: &PlannedRoutes, topology: &Topology) {
+        let Some(kind) = kinds::kind(TUNNEL_KIND) else { return };
         for gateway in topology.gateways() {
             let Some(mut manifest) = tunnel_manifest(gateway, topology) else { continue };
             let tunnels = self.objects.values().filter(|(of, _)| of.name == kind.name);
@@ -120,7 +120,7 @@ impl Layer<'_> {
 }
 
 /// For `--no-cluster`: adds the chart's class if a Gateway uses it and no manifest defines it. Returns a note if it did.
-fn assume_class(laid: &mut Overlaid, routing: &RoutingConfig) -> Option<String> {
+fn assume_class(laid: &mut PlannedRoutes, routing: &RoutingConfig) -> Option<String> {
     let name = (GATEWAY_CLASS.kind, Key::new("", CHART_CLASS));
     let uses = |it: &Resource| {
         it.spec["gatewayClassName"] == CHART_CLASS || it.annotation(PUBLISH_THROUGH) == Some(CHART_CLASS)

@@ -26,7 +26,7 @@ use super::{annotations, exported, gaps, notes};
 use crate::cluster::crds::OutdatedCrd;
 use crate::manifest::{Admission, Location, Manifest, ValidationError, skipped, validation};
 use crate::preview::inventory::Inventory;
-use crate::preview::routing_objects::{self, Live, Overlaid, is_edit};
+use crate::preview::routing_objects::{self, Live, PlannedRoutes, is_edit};
 
 /// The namespace for manifests that set none, if there is neither `--namespace` nor a cluster.
 const DEFAULT_NAMESPACE: &str = "default";
@@ -60,7 +60,7 @@ pub(super) struct Overlay {
     /// Whether a cluster was read.
     pub(super) has_cluster: bool,
     /// The Ingresses, IngressClasses and Services, if the plan needs them.
-    pub(super) traffic: Option<Overlaid>,
+    pub(super) traffic: Option<PlannedRoutes>,
     /// Notes to print with the plan.
     pub(super) notes: Vec<String>,
     /// Those that fail a gate, because the manifests may change a host in a way that the plan does not show.
@@ -133,7 +133,7 @@ impl<'c> Layer<'c> {
 
     /// Adds the cluster's Ingresses, IngressClasses and Services, if the plan needs them.
     pub(super) fn with_traffic(mut self, live: Option<Live>, routing: Option<&'c RoutingConfig>) -> Self {
-        self.overlay.traffic = live.map(Overlaid::over);
+        self.overlay.traffic = live.map(PlannedRoutes::over);
         Self { routing, ..self }
     }
 
@@ -423,7 +423,7 @@ impl<'c> Layer<'c> {
     /// Applies or deletes an object that is watched for routing.
     fn traffic(
         &mut self,
-        laid: &mut Overlaid,
+        laid: &mut PlannedRoutes,
         manifest: &Manifest,
         intent: Intent,
     ) -> Result<(), OverlayError> {

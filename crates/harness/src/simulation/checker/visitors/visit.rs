@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN, TUNNEL_KIND};
 use serde_json::Value;
 
 use super::super::access_model::includes;
@@ -202,9 +202,9 @@ const fn reaches(is_at_backend: bool) -> Outcome {
 /// Whether a tunnel is a cluster's default tunnel, or that of one of its resources.
 fn has_tunnel(cluster: &World, tunnel: &Value) -> bool {
     let options = cluster.options();
-    let is_named = |resource: &Value| named_ids(PARAMETERS_KIND, resource).contains(&text(tunnel, "/id"));
+    let is_named = |resource: &Value| named_ids(TUNNEL_KIND, resource).contains(&text(tunnel, "/id"));
     options.ingress.is_some() && tunnel["name"] == options.operator.tunnel()
-        || cluster.kubernetes.list(PARAMETERS_KIND).iter().any(is_named)
+        || cluster.kubernetes.list(TUNNEL_KIND).iter().any(is_named)
 }
 
 impl fmt::Display for Visit<'_> {

@@ -100,7 +100,7 @@ impl Traffic {
 pub(in super::super) fn class_of_tunnel(name: &str, tunnel: &str) -> Value {
     let mut class = class(name, key::CONTROLLER);
     class["spec"]["parameters"] = json!({
-        "apiGroup": names::GROUP, "kind": names::routing::PARAMETERS_KIND, "name": tunnel, "namespace": "default",
+        "apiGroup": names::GROUP, "kind": names::routing::TUNNEL_KIND, "name": tunnel, "namespace": "default",
         "scope": "Namespace",
     });
     class

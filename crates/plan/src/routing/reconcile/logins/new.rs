@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::hooks::access_application::overlaps;
 use kinds::json::text;
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
 use kinds::names::{ACCESS, API_VERSION, CREATED_FOR, CREATED_FOR_LOGIN, LOGIN};
 use kinds::{Key, Resource};
 use serde_json::{Value, json};
@@ -76,7 +76,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         let UnitContext { index, resources, .. } = self.cx;
         let name = match (source, index.settings.config.flags.as_ref().map(|flags| &flags.access)) {
             (TunnelSource::Tunnel(key), _) => {
-                let tunnel = resources.get(PARAMETERS_KIND, key);
+                let tunnel = resources.get(TUNNEL_KIND, key);
                 Some(text(&tunnel.found().ok_or(Obstacle::Pending)?.spec["accountRef"], "name").to_owned())
             }
             (_, Some(DefaultTunnelAccess::Account(name))) => Some(name.clone()),

@@ -3,7 +3,7 @@
 use cf_api::budget::Class;
 use kinds::Reason;
 use kinds::names::TAKE_FROM;
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use serde_json::Value;
 
 use super::entries;
@@ -22,7 +22,7 @@ use crate::routing::reconcile::takeover::Users;
 use crate::routing::reconcile::unit::UnitContext;
 
 /// The kinds whose resources could hold the tunnel too. Routes register it as both.
-const TUNNEL_KINDS: [&str; 2] = [CONFIGURATION_KIND, PARAMETERS_KIND];
+const TUNNEL_KINDS: [&str; 2] = [CONFIGURATION_KIND, TUNNEL_KIND];
 
 /// The registry as one tunnel's reconcile uses it.
 pub(crate) struct TunnelRegistry<'a> {
@@ -50,7 +50,7 @@ impl<'a> TunnelRegistry<'a> {
         let registry = answers.registry(account, RegistryStage::Cached, RegistryRequest::default())?;
         let take_from = match source {
             TunnelSource::Tunnel(key) => {
-                let tunnel = cx.resources.get(PARAMETERS_KIND, key);
+                let tunnel = cx.resources.get(TUNNEL_KIND, key);
                 tunnel.found().and_then(|tunnel| tunnel.annotation(TAKE_FROM)).map(str::to_owned)
             }
             TunnelSource::Default | TunnelSource::Previous(_) => None,
@@ -72,7 +72,7 @@ impl<'a> TunnelRegistry<'a> {
     fn situation(&self) -> Situation<'a> {
         match self.registry.before_change(self.query(CONFIGURATION_KIND)) {
             situation @ Situation::OtherOwner(_) => situation,
-            _ => self.registry.before_change(self.query(PARAMETERS_KIND)),
+            _ => self.registry.before_change(self.query(TUNNEL_KIND)),
         }
     }
 

@@ -8,7 +8,7 @@ use kinds::Reason;
 use kinds::listing::abridged;
 use kinds::names::KEPT_HOSTS;
 use kinds::names::gateway::TUNNEL_LABEL;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::TUNNEL_KIND;
 use serde_json::Value;
 
 use super::Rules;
@@ -125,7 +125,7 @@ impl Rules {
         };
         if cx
             .resources
-            .get(PARAMETERS_KIND, key)
+            .get(TUNNEL_KIND, key)
             .found()
             .is_none_or(|tunnel| tunnel.label(TUNNEL_LABEL).is_none())
         {

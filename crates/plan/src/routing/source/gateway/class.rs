@@ -2,7 +2,7 @@
 
 use kinds::json::as_items;
 use kinds::names::gateway::{CONTROLLER_PREFIX, PUBLISH_THROUGH, TUNNEL_LABEL};
-use kinds::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
+use kinds::names::routing::{TUNNEL_DOMAIN, TUNNEL_KIND};
 use kinds::{Key, Resource, names};
 use serde_json::{Value, json};
 
@@ -86,9 +86,7 @@ fn parameters(class: &Resource, topology: &Topology) -> Result<Parameters, Strin
                 "{subject} needs the default tunnel, which is not configured; set --cloudflare-tunnel-name, or set spec.parametersRef to a Tunnel or a CloudflareAccount"
             ));
         }
-        (names::GROUP, PARAMETERS_KIND) if !namespace.is_empty() => {
-            (PARAMETERS_KIND, Key::new(namespace, name))
-        }
+        (names::GROUP, TUNNEL_KIND) if !namespace.is_empty() => (TUNNEL_KIND, Key::new(namespace, name)),
         (names::GROUP, kind) if kind == account_kind() => (account_kind(), Key::new("", name)),
         _ => {
             return Err(format!(
@@ -102,7 +100,7 @@ fn parameters(class: &Resource, topology: &Topology) -> Result<Parameters, Strin
             "spec.parametersRef of {subject} references {kind} {key}, which does not exist; create it, and check that --controllers includes resources and that kflare watches it"
         ));
     }
-    Ok(if kind == PARAMETERS_KIND { Parameters::Tunnel(key) } else { Parameters::Account(key) })
+    Ok(if kind == TUNNEL_KIND { Parameters::Tunnel(key) } else { Parameters::Account(key) })
 }
 
 /// The reason why a class of kflare is not accepted.
@@ -158,7 +156,7 @@ fn tunnel_of(gateway: &Resource, topology: &Topology) -> Selection {
 fn own_tunnel(gateway: &Resource, topology: &Topology) -> Selection {
     let key = gateway.key();
     let Some(all) = &topology.parameters else { return Selection::Tunnel(key) };
-    let Some(tunnel) = all.get(&(PARAMETERS_KIND, key.clone())) else { return Selection::Pending };
+    let Some(tunnel) = all.get(&(TUNNEL_KIND, key.clone())) else { return Selection::Pending };
     match tunnel.labels.get(TUNNEL_LABEL) {
         None => Selection::NoTunnel(format!(
             "Tunnel {key} already exists and was not created for this Gateway; rename the Gateway, or reference that Tunnel in a GatewayClass"
@@ -201,7 +199,7 @@ fn owner_reference(gateway: &Resource) -> Value {
 /// The patch that ties a Gateway's Tunnel to it again after both were restored from a backup, so that it is deleted with it.
 pub(crate) fn restored_tunnel(gateway: &Resource, topology: &Topology) -> Option<Value> {
     let (uid, tunnel) =
-        (&gateway.metadata.uid, topology.parameters.as_ref()?.get(&(PARAMETERS_KIND, gateway.key()))?);
+        (&gateway.metadata.uid, topology.parameters.as_ref()?.get(&(TUNNEL_KIND, gateway.key()))?);
     let is_restored = tunnel.labels.get(TUNNEL_LABEL)? != uid
         && matches!(parameters(serving_class(gateway, topology)?, topology), Ok(Parameters::Account(_)))
         && tunnel.deletion_timestamp.is_none()
@@ -223,7 +221,7 @@ pub fn tunnel_manifest(gateway: &Resource, topology: &Topology) -> Option<Value>
         return None;
     };
     let (all, uid) = (topology.parameters.as_ref()?, &gateway.metadata.uid);
-    if all.contains_key(&(PARAMETERS_KIND, gateway.key()))
+    if all.contains_key(&(TUNNEL_KIND, gateway.key()))
         || select(gateway, topology) != Selection::Pending
         || gateway.is_deleting()
         || is_frozen(|key| gateway.annotation(key))
@@ -238,7 +236,7 @@ pub fn tunnel_manifest(gateway: &Resource, topology: &Topology) -> Option<Value>
     let owner = owner_reference(gateway);
     Some(json!({
         "apiVersion": names::API_VERSION,
-        "kind": PARAMETERS_KIND,
+        "kind": TUNNEL_KIND,
         "metadata": { "namespace": namespace, "name": name, "labels": labels, "ownerReferences": [owner] },
         "spec": {
             "name": format!("{namespace}.{name}"),

@@ -58,7 +58,7 @@ pub(super) fn select_class(class: &Resource, settings: Option<&SourceSettings>) 
     match &spec.parameters {
         // Parameters of other API groups are ignored, as they are by STRRL's ingress controller.
         Some(parameters) if parameters.api_group == names::GROUP => {
-            if parameters.kind == names::routing::PARAMETERS_KIND
+            if parameters.kind == names::routing::TUNNEL_KIND
                 && !parameters.name.is_empty()
                 && !parameters.namespace.is_empty()
             {
