@@ -29,6 +29,16 @@ pub(super) struct OfHost<'h> {
     pub(super) failure: Option<String>,
 }
 
+/// What visitors got for a request that an edit publishes.
+enum SoFar<'h> {
+    Nothing,
+    PrivateAddress,
+    Wildcard,
+    OtherRoute,
+    /// A DNS-only alias of this name.
+    Alias(&'h str),
+}
+
 /// `is_moved_in` says that the request gets a route that strangers could not reach so far.
 pub(super) fn differences(
     was: &Visit,
@@ -49,10 +59,15 @@ pub(super) fn differences(
     all
 }
 
-/// Returns `Some` if an edit publishes what no visitor could reach, with a remark on what they got instead. The new backend need
+/// Returns `Some` if an edit publishes what no visitor could reach, with what they got instead. The new backend need
 /// not work yet, because no plan sees its Pods start.
-fn unreachable_so_far(was: &Visit, will: &Visit, host: &OfHost<'_>, is_moved_in: bool) -> Option<String> {
-    let has_rule = !will.server.url.is_empty();
+fn unreachable_so_far<'h>(
+    was: &Visit,
+    will: &Visit,
+    host: &OfHost<'h>,
+    is_moved_in: bool,
+) -> Option<SoFar<'h>> {
+    let has_rule = will.server.url.is_some();
     let is_published = match will.gets {
         Gets::Answer => will.is_proxied,
         Gets::Unknown => will.is_proxied && !host.is_dropped,
@@ -64,28 +79,21 @@ fn unreachable_so_far(was: &Visit, will: &Visit, host: &OfHost<'_>, is_moved_in:
         && (&was.server.url, &was.server.service) != (&will.server.url, &will.server.service);
     match (was.gets, host.outside_alias) {
         _ if !is_published => None,
-        (Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => Some(String::new()),
-        (Gets::PrivateAddress, _) => Some("; so far, it resolves to a private address".to_owned()),
-        (Gets::Answer | Gets::Error, _) if was.server.is_wildcard && has_own_backend => {
-            Some("; so far, a wildcard answers for it".to_owned())
-        }
-        (Gets::Answer | Gets::Error, _) if is_moved_in && has_own_backend => {
-            Some("; so far, another route answers for it".to_owned())
-        }
-        (Gets::Answer, Some(alias)) if !was.is_proxied && has_rule => {
-            Some(format!("; so far, it is a DNS-only alias of {alias}, which may be private"))
-        }
+        (Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => Some(SoFar::Nothing),
+        (Gets::PrivateAddress, _) => Some(SoFar::PrivateAddress),
+        (Gets::Answer | Gets::Error, _) if was.server.is_wildcard && has_own_backend => Some(SoFar::Wildcard),
+        (Gets::Answer | Gets::Error, _) if is_moved_in && has_own_backend => Some(SoFar::OtherRoute),
+        (Gets::Answer, Some(alias)) if !was.is_proxied && has_rule => Some(SoFar::Alias(alias)),
         (Gets::Answer | Gets::Error | Gets::Unknown, _) => None,
     }
 }
 
-fn of_new(will: &Visit, so_far: &str) -> Option<Difference> {
+fn of_new(will: &Visit, so_far: &SoFar<'_>) -> Option<Difference> {
     let (effect, who) = match (will.entry, will.access) {
         (Entry::Unknown, _) => return Some(unknown_entry(will)),
-        (Entry::Public, _) if will.admission.is_empty() => {
-            (Effect::NewPublic, "no AccessApplication covers it")
+        (Entry::Public | Entry::Anybody, _) => {
+            (Effect::NewPublic, will.admission.as_deref().unwrap_or("no AccessApplication covers it"))
         }
-        (Entry::Public | Entry::Anybody, _) => (Effect::NewPublic, will.admission.as_str()),
         (Entry::Login | Entry::Nobody, _) if let Some(login_gap) = &will.login_gap => {
             return Some(Difference::Effect(Effect::New, format!("it has a login, but {login_gap}")));
         }
@@ -93,18 +101,24 @@ fn of_new(will: &Visit, so_far: &str) -> Option<Difference> {
         (Entry::Login, _) => (Effect::New, "only the users that its policies name can log in"),
         (Entry::Nobody, _) => (Effect::New, "its login admits nobody"),
     };
-    Some(Difference::Effect(effect, format!("{who}{so_far}")))
+    let why = match so_far {
+        SoFar::Nothing => who.to_owned(),
+        SoFar::PrivateAddress => format!("{who}; so far, it resolves to a private address"),
+        SoFar::Wildcard => format!("{who}; so far, a wildcard answers for it"),
+        SoFar::OtherRoute => format!("{who}; so far, another route answers for it"),
+        SoFar::Alias(alias) => {
+            format!("{who}; so far, it is a DNS-only alias of {alias}, which may be private")
+        }
+    };
+    Some(Difference::Effect(effect, why))
 }
 
 fn unknown_entry(will: &Visit) -> Difference {
-    let why = match will.admission.as_str() {
-        "" => "its applications overlap, or could not be read",
-        why => why,
-    };
+    let why = will.admission.as_deref().unwrap_or("its applications overlap, or could not be read");
     Difference::Unjudged(Question::Entry, why.to_owned())
 }
 
-/// Compares what a visitor gets who may enter.
+/// Compares the answers that a visitor gets, assuming that any login admits them.
 fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference> {
     let effect = |effect, why: &str| Some(Difference::Effect(effect, why.to_owned()));
     match was.gets {
@@ -154,6 +168,7 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
     if !is_there(was) || !is_there(will) || will.is_closed || was.is_closed && is_unrouted {
         return None;
     }
+    let admission = will.admission.as_deref().unwrap_or_default();
     let (effect, why) = match (if was.is_closed { Entry::Login } else { was.entry }, will.entry) {
         (Entry::Public | Entry::Anybody | Entry::Login, Entry::Nobody)
             if was.gets == Gets::Answer && will.gets == Gets::Answer =>
@@ -164,7 +179,7 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         (Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Unknown) => {
             return Some(unknown_entry(will));
         }
-        (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, will.admission.as_str()),
+        (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, admission),
         (Entry::Public, Entry::Login) if let Some(login_gap) = &will.login_gap => {
             (Effect::GetsLogin, login_gap.as_str())
         }
@@ -173,14 +188,12 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         }
         (Entry::Unknown, Entry::Public) if !was.has_login => return None,
         (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
-            (Effect::Public, will.admission.as_str())
+            (Effect::Public, admission)
         }
-        (Entry::Unknown | Entry::Login | Entry::Nobody, Entry::Anybody) => {
-            (Effect::AdmitsMore, will.admission.as_str())
-        }
+        (Entry::Unknown | Entry::Login | Entry::Nobody, Entry::Anybody) => (Effect::AdmitsMore, admission),
         (Entry::Nobody, Entry::Login) => (Effect::AdmitsMore, "its login has admitted nobody so far"),
         (Entry::Login, Entry::Login) if (was.access, will.access) == (Access::Protected, Access::Partial) => {
-            (Effect::AdmitsMore, will.admission.as_str())
+            (Effect::AdmitsMore, admission)
         }
         _ => return None,
     };
@@ -207,9 +220,9 @@ mod tests {
             has_login: entry != OPEN,
             entry,
             access: entry.access(),
-            admission: String::new(),
+            admission: None,
             login_gap: None,
-            server: Server { url: "http://web".to_owned(), ..Server::default() },
+            server: Server { url: Some("http://web".to_owned()), ..Server::default() },
             cause: String::new(),
         }
     }

@@ -20,7 +20,7 @@ pub(super) struct FormerHosts<'m> {
     unserved: OnceCell<BTreeSet<&'m MemberId>>,
     followed: BTreeMap<MemberId, Vec<(&'m str, Place, Visit)>>,
     /// The results for a route's new hosts, by route, place and backend. One route may rename thousands.
-    known: BTreeMap<(MemberId, Place, String), Option<&'m str>>,
+    known: BTreeMap<(MemberId, Place, Option<String>), Option<&'m str>>,
 }
 
 impl<'m> FormerHosts<'m> {

@@ -91,8 +91,8 @@ pub(super) enum Gets {
 pub(super) struct Server {
     /// The route, record or custom domain.
     pub(super) object: Option<MemberId>,
-    /// The rule's `service`.
-    pub(super) url: String,
+    /// The rule's `service`, if a tunnel's rule takes the request.
+    pub(super) url: Option<String>,
     pub(super) service: Option<Key>,
     /// Whether a wildcard takes the request, because nothing names its host.
     pub(super) is_wildcard: bool,
@@ -113,8 +113,8 @@ pub(super) struct Visit {
     pub(super) has_login: bool,
     pub(super) entry: Entry,
     pub(super) access: Access,
-    /// Why it has that entry.
-    pub(super) admission: String,
+    /// Why it has that entry, if an application explains it.
+    pub(super) admission: Option<String>,
     /// Names the addresses at which strangers get the same without its login.
     pub(super) login_gap: Option<String>,
     pub(super) server: Server,
@@ -195,7 +195,7 @@ impl<'m> Visits<'m> {
             entry: trace.entry,
             access: trace.own_access(),
             login_gap: trace.login_gap.as_ref().map(|gap| gap.message.clone()),
-            admission: trace.admission.clone(),
+            admission: (!trace.admission.is_empty()).then(|| trace.admission.clone()),
             server: server.unwrap_or_default(),
             cause: match (cause, &trace.end, &trace.asked_by) {
                 (Some(link), ..) => {
@@ -267,7 +267,7 @@ impl<'m> Visits<'m> {
         };
         let server = Server {
             object,
-            url: rule.service.clone(),
+            url: Some(rule.service.clone()),
             service,
             is_wildcard: rule.host != self.host,
             is_worker: false,
