@@ -231,11 +231,12 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
     let mut index = config.routing.clone().map(Index::new);
     if let Some(index) = &mut index {
-        index.settings.deletion_guards = !config.settings.skips_deletion_guards;
-        index.settings.default_deletion = config.default_deletion;
-        index.settings.rename_grace = config.settings.rename_grace;
-        index.settings.has_registry = config.registry.is_some();
-        index.watched.topology.scope = config.scope.for_routing();
+        index.configure(Some(config.scope.for_routing()), |settings| {
+            settings.deletion_guards = !config.settings.skips_deletion_guards;
+            settings.default_deletion = config.default_deletion;
+            settings.rename_grace = config.settings.rename_grace;
+            settings.has_registry = config.registry.is_some();
+        });
     }
     let shared = Shared::new(cache, queue, index, metrics);
     let mut state = shared.lock();

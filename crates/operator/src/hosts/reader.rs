@@ -304,7 +304,7 @@ fn sources(state: &State, routing: Option<&RoutingConfig>) -> Vec<Result<(TokenS
     let flags = state
         .routing
         .as_ref()
-        .map(|index| &*index.settings.config)
+        .map(|index| &*index.settings().config)
         .or(routing)
         .and_then(|routing| routing.flags.as_ref());
     match flags.map(|flags| &flags.access) {

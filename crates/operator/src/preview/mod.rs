@@ -190,7 +190,7 @@ pub async fn preview_with_end(
         let mut routes = Routes::of(index, &reconciles.restless);
         routes.tokens.clone_from(&tokens);
         routes.assumed = overlay.predicted(|predicted| {
-            predicted.unread.iter().filter(|_| !index.settings.is_partial).cloned().collect()
+            predicted.unread.iter().filter(|_| !index.settings().is_partial).cloned().collect()
         });
         routes
     });
@@ -377,7 +377,7 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     let (traffic, mut known) =
         served.map(|(traffic, routing)| (traffic, Index::for_preview(routing, world.complete))).unzip();
     if let Some(index) = &mut known {
-        index.settings.has_registry = config.registry.is_some();
+        index.configure(None, |settings| settings.has_registry = config.registry.is_some());
     }
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {

@@ -99,7 +99,7 @@ impl Observer {
         let mut config = self.config.clone();
         // The token may have been reloaded.
         if let Some((routing, index)) = config.routing.as_mut().zip(self.shared.lock().routing.as_ref()) {
-            routing.flags.clone_from(&index.settings.config.flags);
+            routing.flags.clone_from(&index.settings().config.flags);
         }
         let result = Box::pin(preview(kubernetes, cloudflare, world, &scope, &config)).await;
         let writes =

@@ -47,7 +47,7 @@ impl RoutingObjects {
         let (namespaces, guards) =
             (state.cache.namespaces().clone(), !state.cache.settings.skips_deletion_guards);
         state.update_routing_index(|known, wakes| {
-            (known.settings.deletion_guards, known.watched.topology.scope) = (guards, scope.for_routing());
+            known.configure(Some(scope.for_routing()), |settings| settings.deletion_guards = guards);
             namespaces.iter().for_each(|(name, labels)| known.take_namespace(name, Some(labels), wakes));
             known.namespaces_listed(wakes);
             if self.hides_gateways {

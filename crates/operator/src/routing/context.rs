@@ -34,7 +34,7 @@ pub(crate) struct ReconcileContext<'c> {
 impl<'c> ReconcileContext<'c> {
     /// Creates the context for a member. Returns `None` if routing is disabled.
     pub(super) fn begin(context: &'c Context, member: MemberId, class: Class) -> Option<Self> {
-        let config = Arc::clone(&context.shared.lock().routing.as_ref()?.settings.config);
+        let config = Arc::clone(&context.shared.lock().routing.as_ref()?.settings().config);
         let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
         Some(Self { context, config, member, class, time, account: String::new(), tokens: Tokens::new() })
     }

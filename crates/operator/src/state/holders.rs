@@ -86,7 +86,7 @@ impl State {
             }
             if let Some(index) = &mut self.routing {
                 // The table would be copied while the index shares it.
-                index.memory.holders.all.resources = Arc::default();
+                index.other_holders_mut().all.resources = Arc::default();
             }
             for host in self.holders.replace(member, now) {
                 changed.entry(host).or_default().insert(member.key.namespace.to_string());
@@ -97,7 +97,7 @@ impl State {
         }
         let resources = Arc::clone(&self.holders.resources);
         self.update_routing_index(|index, wakes| {
-            index.memory.holders.all.resources = resources;
+            index.other_holders_mut().all.resources = resources;
             index.holders_changed(&changed, wakes);
         });
         self.resync_publishers();
@@ -123,7 +123,7 @@ impl State {
         self.holders.addresses = Arc::new(table);
         let addresses = Arc::clone(&self.holders.addresses);
         self.update_routing_index(|index, wakes| {
-            index.memory.holders.all.published = addresses;
+            index.other_holders_mut().all.published = addresses;
             if !changed.is_empty() {
                 index.holders_changed(&changed, wakes);
             }

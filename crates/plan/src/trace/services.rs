@@ -86,10 +86,10 @@ impl Services {
         let stored = index.rows(SERVICE).map(|(key, row)| (key.clone(), Arc::clone(&row.bytes)));
         Self {
             stored: Some(stored.collect()),
-            scope: index.watched.topology.scope.clone(),
+            scope: index.topology().scope.clone(),
             slices,
             has_all_slices: false,
-            namespaces: index.watched.topology.namespaces.keys().cloned().collect(),
+            namespaces: index.topology().namespaces.keys().cloned().collect(),
         }
     }
 

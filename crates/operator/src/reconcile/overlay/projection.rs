@@ -129,7 +129,7 @@ fn write_resource(kind: &'static Kind, patch: &Patch, shared: &Shared) -> Outcom
     if patch.verb == Verb::Create {
         resource.metadata.uid = placeholder_id(&MemberId::new(kind, patch.key.clone()));
         // Without the cluster, every resource is assumed to own its object.
-        if state.routing.as_ref().is_some_and(|index| index.settings.is_partial) {
+        if state.routing.as_ref().is_some_and(|index| index.settings().is_partial) {
             resource.metadata.annotations.insert(ADOPTION_POLICY.to_owned(), "adopt-or-create".to_owned());
         }
     }

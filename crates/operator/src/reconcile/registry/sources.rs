@@ -62,7 +62,7 @@ pub(super) fn accounts<'c>(cache: &'c Cache, id: &'c str) -> impl Iterator<Item 
 }
 
 fn of_flags(state: &State) -> Option<(&String, &Secret)> {
-    match &state.routing.as_ref()?.settings.config.flags.as_ref()?.access {
+    match &state.routing.as_ref()?.settings().config.flags.as_ref()?.access {
         DefaultTunnelAccess::Given { account, token } => Some((account, token)),
         DefaultTunnelAccess::Account(_) | DefaultTunnelAccess::Unsaid => None,
     }

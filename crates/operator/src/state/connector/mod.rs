@@ -151,7 +151,7 @@ impl State {
     /// The connector Deployment that blocks a Tunnel's deletion. Cloudflare does not delete a tunnel with active
     /// connections.
     pub(crate) fn connector_of(&self, tunnel: &MemberId) -> Option<Key> {
-        self.active_index()?.settings.config.connector.as_ref()?;
+        self.active_index()?.settings().config.connector.as_ref()?;
         let kind = kinds::kind(TUNNEL_KIND).filter(|kind| kind.name == tunnel.kind)?;
         let object = self.cache.get(kind.name, &tunnel.key);
         let id = object.found()?.status_str(kind.identity.status)?;

@@ -51,6 +51,7 @@ use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PUBLISHER_KIND, TUN
 use kinds::{Key, Resource};
 
 pub use self::connector::ConnectorNeed;
+use self::holders::OtherHolders;
 pub(crate) use self::last_sync::{
     AccountZones, LastRulesSync, LeftRules, OwnedTunnel, Predicted, TunnelOwnership,
 };
@@ -64,7 +65,7 @@ pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
 pub use self::watched::{GatewayApi, WatchedObjects};
-use super::model::{HostOwnership, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
+use super::model::{HostOwnership, Objects, Resources, Role, RoutingConfig, Wakes, WatchScope, Watched};
 use super::source::gateway::objects::HTTP_ROUTE;
 use super::source::{RouteSource, SOURCES, Topology};
 use crate::model::{RouteKey, Source};
@@ -75,11 +76,11 @@ use crate::protective::{Attempt, on_namespace};
 #[derive(Debug)]
 pub struct Index {
     /// What the flags say.
-    pub settings: Settings,
+    settings: Settings,
     /// What the watches have delivered.
-    pub watched: WatchedObjects,
+    watched: WatchedObjects,
     /// What a restart forgets.
-    pub memory: Memory,
+    memory: Memory,
 }
 
 impl Index {
@@ -108,6 +109,39 @@ impl Index {
         index
     }
 
+    /// Changes the settings, and limits the index to the operator's scope. Call it before the first object arrives.
+    pub fn configure(&mut self, scope: Option<WatchScope>, change: impl FnOnce(&mut Settings)) {
+        change(&mut self.settings);
+        if let Some(scope) = scope {
+            self.watched.topology.scope = scope;
+        }
+    }
+
+    /// What the flags say.
+    #[must_use]
+    pub const fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// The objects that decide which tunnel serves a route. Only the index changes them.
+    pub(crate) const fn topology(&self) -> &Topology {
+        &self.watched.topology
+    }
+
+    pub(crate) const fn memory(&self) -> &Memory {
+        &self.memory
+    }
+
+    /// Only a routing unit's reconcile records its results here.
+    pub(in crate::routing) const fn memory_mut(&mut self) -> &mut Memory {
+        &mut self.memory
+    }
+
+    /// The holders of hosts that are no routes, which the operator collects from its cache.
+    pub const fn other_holders_mut(&mut self) -> &mut OtherHolders {
+        &mut self.memory.holders
+    }
+
     pub(crate) const fn is_preview(&self) -> bool {
         self.memory.predicted.is_some()
     }
@@ -117,6 +151,10 @@ impl Index {
     pub fn is_synced(&self) -> bool {
         self.watched.gateway_api != GatewayApi::Unknown
             && Watched::all().all(|of| of.is_optional || self.is_listed(of))
+    }
+
+    pub(in crate::routing) const fn has_listed_tunnels(&self) -> bool {
+        self.watched.leads.is_some()
     }
 
     fn is_listed(&self, of: Watched) -> bool {

@@ -62,15 +62,15 @@ impl Unit for Conditions {
         let report = self.assess(from, &object, &view, &invalid_certificates, cx.index);
         let mut next = self.status.wait_for_remains(from, &object, &view, seen, cx)?;
         // Only the finalizer shows that the status of a released Gateway is kflare's, so it goes last.
-        let status = report.status.filter(|_| !cx.index.is_preview() && cx.index.memory.rival.is_none());
+        let status = report.status.filter(|_| !cx.index.is_preview() && cx.index.memory().rival.is_none());
         let finalizer = self.status.finalizer.filter(|wanted| *wanted || status.is_none());
         if let Some(act) = finalizer
-            .and_then(|wanted| acts::finalizer(from, &object, wanted, &cx.index.settings.config.sources))
+            .and_then(|wanted| acts::finalizer(from, &object, wanted, &cx.index.settings().config.sources))
         {
             self.status.is_released = finalizer == Some(false) && !object.is_deleting();
             return send(act);
         }
-        let reported = cx.index.memory.reported.entry(key.clone()).or_default();
+        let reported = cx.index.memory_mut().reported.entry(key.clone()).or_default();
         reported.pending_since =
             (status.is_some() && report.is_pending).then(|| reported.pending_since.unwrap_or(cx.now));
         if let Some(status) = status {
@@ -81,7 +81,7 @@ impl Unit for Conditions {
         }
         self.status.publish(&key, &object, &view, cx);
         let since = cx.index.since(&key);
-        cx.index.memory.reported.entry(key).or_default().assessed = Some((cx.now, since));
+        cx.index.memory_mut().reported.entry(key).or_default().assessed = Some((cx.now, since));
         self.not_created.take().map_or(Ok(next), |error| Err(error.into()))
     }
 
@@ -92,14 +92,14 @@ impl Unit for Conditions {
             (LastWrite::Lease, outcome) => Err(seen.failed(&outcome, "annotate the Lease").into()),
             (LastWrite::Tunnel, Outcome::Done(_)) => {
                 let reported =
-                    cx.index.memory.reported.entry(GATEWAYS.key(seen.member.key.clone())).or_default();
+                    cx.index.memory_mut().reported.entry(GATEWAYS.key(seen.member.key.clone())).or_default();
                 reported.tunnel_unseen_since = None;
                 end(NextCheck::After(CATCH_UP_DELAY, Class::Retry))
             }
             (LastWrite::Tunnel, Outcome::Stale) => {
                 // Usually an earlier reconcile created the Tunnel, and its watch event is still to come.
                 let reported =
-                    cx.index.memory.reported.entry(GATEWAYS.key(seen.member.key.clone())).or_default();
+                    cx.index.memory_mut().reported.entry(GATEWAYS.key(seen.member.key.clone())).or_default();
                 if cx.now < *reported.tunnel_unseen_since.get_or_insert(cx.now) + OWN_TUNNEL_WATCH_DELAY {
                     return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry));
                 }
@@ -134,7 +134,7 @@ impl Conditions {
             return Ok(BTreeSet::new());
         }
         // Each change to a route queues its Gateway, which reads all of its routes.
-        if let Some((at, since)) = index.memory.reported.get(&key).and_then(|reported| reported.assessed)
+        if let Some((at, since)) = index.memory().reported.get(&key).and_then(|reported| reported.assessed)
             && since == index.since(&key)
             && cx.now < at + CATCH_UP_DELAY
             && index.children(object.key()).count() > ROUTES_WITHOUT_DELAY_MAX
@@ -152,7 +152,7 @@ impl Conditions {
             return send(act);
         }
         let mut invalid = BTreeSet::new();
-        for secret in gateway::certificates(object, &index.watched.topology) {
+        for secret in gateway::certificates(object, index.topology()) {
             if seen.cluster(ClusterQuery::HasCertificate(secret.clone()))? == false {
                 invalid.insert(secret);
             }
@@ -226,7 +226,7 @@ impl Conditions {
         cx: &mut UnitContext<'_>,
     ) -> Flow<NextCheck> {
         let from = source_of(seen)?;
-        let reported = cx.index.memory.reported.entry(from.key(object.key())).or_default();
+        let reported = cx.index.memory_mut().reported.entry(from.key(object.key())).or_default();
         if let Some(until) =
             reported.pending_since.map(|since| since + STATUS_DELAY_MAX).filter(|until| cx.now < *until)
         {
@@ -265,14 +265,14 @@ fn finalizer(
     let is_usable = |one: &Routed| match one.source.as_ref().and_then(|source| index.of(source)) {
         // A preview also shows the rules for a tunnel that it cannot read.
         Some(served) if index.is_preview() => {
-            index.settings.is_partial
+            index.settings().is_partial
                 || index.is_unsaid() && one.source == Some(TunnelSource::Default)
                 || !served.was_never_ours()
         }
         served => served.and_then(ManagedTunnel::ours).is_some(),
     };
     let mut staying = view.exposed.iter().filter(|one| one.exposed.standing != RouteState::Going).peekable();
-    if index.memory.rival.is_some() {
+    if index.memory().rival.is_some() {
         return None;
     }
     if report.needs_finalizer || staying.peek().is_some() {
@@ -283,7 +283,7 @@ fn finalizer(
     let routes = index.children(object.key()).filter(|(.., row)| row.is_prepared);
     let are_routes_gone =
         || from.route.role != Role::Parent || index.view_of(routes).is_some_and(|view| index.has_left(&view));
-    (from.is_prepared(object, &index.settings.config.sources) && index.has_left(view) && are_routes_gone())
+    (from.is_prepared(object, &index.settings().config.sources) && index.has_left(view) && are_routes_gone())
         .then_some(false)
 }
 
@@ -299,7 +299,7 @@ fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Pro
     let hosts = one.exposed.hosts.clone().unwrap_or_default();
     let mut notices = index.notices(view, served, &one.exposed, since);
     notices.extend(index.not_removed(&hosts));
-    notices.extend(index.memory.rival.clone().map(Notice::Rival));
+    notices.extend(index.memory().rival.clone().map(Notice::Rival));
     notices.extend(
         served
             .filter(|served| served.ours().is_none() && !served.may_have_got_routes(since))
@@ -333,7 +333,7 @@ fn readiness(index: &Index, selection: Selection) -> (Option<String>, Progress) 
     };
     let Some(served) = served else { return (None, Progress::Pending) };
     let is_available =
-        if index.settings.config.connector.is_some() { served.is_connector_available } else { Some(true) };
+        if index.settings().config.connector.is_some() { served.is_connector_available } else { Some(true) };
     let starting = || Notice::ConnectorUnavailable("cloudflared has no available Pod".to_owned());
     let progress = match (obstacle(served), served.ours(), is_available) {
         (Some(notice), ..) => Progress::Blocked(notice),

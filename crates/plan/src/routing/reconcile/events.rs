@@ -30,7 +30,7 @@ impl Status {
         let mut notices = std::mem::take(&mut self.notices);
         let mut texts = BTreeSet::from_iter(notices.iter().map(Notice::to_string));
         notices.extend(cx.index.access_notices(key).filter(|it| texts.insert(it.to_string())).cloned());
-        if let Some(predicted) = &mut cx.index.memory.predicted {
+        if let Some(predicted) = &mut cx.index.memory_mut().predicted {
             predicted.notices.insert(key.clone(), notices);
             return;
         }
@@ -38,7 +38,9 @@ impl Status {
         let own = Vec::from_iter(
             view.exposed.iter().map(|one| &*one.exposed).filter(|entry| entry.route.key == *key),
         );
-        own.iter().flat_map(|entry| entry.named_hosts()).for_each(|host| cx.index.memory.remember_host(host));
+        own.iter()
+            .flat_map(|entry| entry.named_hosts())
+            .for_each(|host| cx.index.memory_mut().remember_host(host));
         let advised = |event: Event| Event {
             note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
             ..event
@@ -49,7 +51,7 @@ impl Status {
         let is_blocked = !unwritten.is_empty() || notices.iter().any(Notice::blocks_sync);
         self.settled.take_if(|_| !unwritten.is_empty());
         current.extend(unwritten);
-        let reported = cx.index.memory.reported.entry(key.clone()).or_default();
+        let reported = cx.index.memory_mut().reported.entry(key.clone()).or_default();
         let (before, now) = (BTreeSet::from_iter(&reported.notices), BTreeSet::from_iter(&current));
         let (old_states, ended): (Vec<_>, Vec<_>) = reported
             .notices
@@ -113,7 +115,7 @@ impl Index {
     fn unwritten_fixes(&self, key: &RouteKey, own: &[&Exposed], current: &[Event]) -> Vec<Event> {
         const CLOSING: [Reason; 2] = [Reason::AccessNotReady, Reason::BackendUnavailable];
         let subjects = BTreeSet::from_iter(current.iter().map(subject));
-        let earlier = self.memory.reported.get(key).into_iter().flat_map(|it| &it.notices);
+        let earlier = self.memory().reported.get(key).into_iter().flat_map(|it| &it.notices);
         let gone = Vec::from_iter(
             earlier.filter(|it| CLOSING.contains(&it.reason) && !subjects.contains(&subject(it))),
         );
@@ -136,7 +138,7 @@ impl Index {
 
     /// Returns each route with its published Events that still apply, and whether it is in sync.
     pub fn standing_events(&self) -> impl Iterator<Item = (&RouteKey, &[Event], bool)> {
-        self.memory
+        self.memory()
             .reported
             .iter()
             .map(|(route, reported)| (route, reported.notices.as_slice(), reported.settled.is_some()))
@@ -145,12 +147,12 @@ impl Index {
     /// Returns the published Events of one route that still apply.
     #[must_use]
     pub fn standing_events_of(&self, route: &RouteKey) -> &[Event] {
-        self.memory.reported.get(route).map_or(&[], |reported| &reported.notices)
+        self.memory().reported.get(route).map_or(&[], |reported| &reported.notices)
     }
 
     /// Returns the published Warnings and states of standbys that still apply, each with the kind and the object that it is about.
     pub fn standing_warnings(&self) -> impl Iterator<Item = (&'static str, Resource, &Event)> {
-        self.memory.reported.iter().flat_map(move |(route, reported)| {
+        self.memory().reported.iter().flat_map(move |(route, reported)| {
             let warnings = Vec::from_iter(
                 reported.notices.iter().filter(|it| !it.normal || is_about_standby(it.reason)),
             );

@@ -18,7 +18,7 @@ use crate::routing::source::gateway::{adopt_retained, restored_tunnel, tunnel_ma
 
 /// Returns the write that creates the Gateway's Tunnel, or ties a restored one to it, if one is due.
 pub(super) fn create(gateway: &Resource, seen: &Answers, cx: &UnitContext<'_>) -> Flow<Option<Act>> {
-    let topology = &cx.index.watched.topology;
+    let topology = cx.index.topology();
     let Some(mut manifest) = tunnel_manifest(gateway, topology) else {
         return Ok(restored_tunnel(gateway, topology).map(|patch| acts::create_tunnel(&seen.member, patch)));
     };
@@ -42,7 +42,7 @@ pub(super) fn record(gateway: &Key, seen: &Answers, cx: &UnitContext<'_>) -> Flo
     if before == Some(&id) {
         return Ok(None);
     }
-    let lease = Key::new(&cx.index.settings.config.namespace, cx.index.settings.config.lease);
+    let lease = Key::new(&cx.index.settings().config.namespace, cx.index.settings().config.lease);
     let annotate = |gateway: &Key, value: Option<&str>| {
         let key = recorded_tunnels::gateway_annotation(gateway);
         acts::annotate_lease(&seen.member, lease.clone(), !annotations.is_null(), (&key, value))
@@ -65,7 +65,7 @@ fn retained_id(gateway: &Key, cx: &UnitContext<'_>) -> Option<String> {
     let (kind, tunnel) = (kinds::kind(TUNNEL_KIND)?, cx.resources.get(TUNNEL_KIND, gateway));
     let tunnel = tunnel.found()?;
     if tunnel.label(TUNNEL_LABEL).is_none()
-        || !policy::is_retained(kind, tunnel, cx.index.settings.default_deletion)
+        || !policy::is_retained(kind, tunnel, cx.index.settings().default_deletion)
     {
         return None;
     }

@@ -30,11 +30,11 @@ impl Marker {
 impl Index {
     /// Reads the holders of shared hosts from the Lease, the first time. A preview needs them only if its `view` has such a host.
     pub(super) fn load_holders(&mut self, view: &RoutingView, seen: &Answers) -> Flow<()> {
-        if self.memory.holders.routes.is_loaded || (self.is_preview() && view.shared_hosts.is_empty()) {
+        if self.memory().holders.routes.is_loaded || (self.is_preview() && view.shared_hosts.is_empty()) {
             return Ok(());
         }
         Ok(self
-            .memory
+            .memory_mut()
             .holders
             .routes
             .load(seen.cluster(ClusterQuery::Lease)?)
@@ -47,7 +47,7 @@ fn update_marks(UnitContext { index, wakes, now, .. }: &mut UnitContext<'_>) -> 
     if !index.watches(GATEWAY) || !index.is_synced() {
         return NextCheck::Resync;
     }
-    if !index.memory.marks.is_empty() || !index.watched.topology.publishers.0.is_empty() {
+    if !index.memory().marks.is_empty() || !index.topology().publishers.0.is_empty() {
         let gateways = index.with_inputs(std::iter::empty(), |inputs| {
             Vec::from_iter(
                 inputs.topology.all(GATEWAY).filter_map(|gateway| published_hosts(gateway, inputs)),
@@ -65,23 +65,23 @@ fn update_marks(UnitContext { index, wakes, now, .. }: &mut UnitContext<'_>) -> 
 impl Unit for Marker {
     fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let annotations = seen.cluster(ClusterQuery::Lease)?;
-        cx.index.memory.marks.load(annotations).map_err(ReconcileError::fault)?;
+        cx.index.memory_mut().marks.load(annotations).map_err(ReconcileError::fault)?;
         let next = update_marks(cx);
         let index = &*cx.index;
-        let marks = index.memory.marks.annotation();
+        let marks = index.memory().marks.annotation();
         let serves = index.rows(GATEWAY).any(|(_, row)| row.is_prepared).then_some("true");
-        let holders = index.memory.holders.routes.annotation();
+        let holders = index.memory().holders.routes.annotation();
         let mut wanted = Vec::new();
         if index.watches(GATEWAY) {
             wanted.extend([(SERVES_GATEWAYS, serves), (GATEWAY_MARKS, marks.as_deref())]);
         }
-        if index.memory.holders.routes.is_loaded {
+        if index.memory().holders.routes.is_loaded {
             wanted.push((HOST_HOLDERS, holders.as_deref()));
         }
         let mut outdated = wanted.into_iter().filter(|(key, value)| annotations[*key].as_str() != *value);
         let Some(annotation) = outdated.next() else { return Ok(next) };
         self.after_write = if outdated.next().is_some() { NextCheck::Now(seen.class) } else { next };
-        let lease = Key::new(&index.settings.config.namespace, index.settings.config.lease);
+        let lease = Key::new(&index.settings().config.namespace, index.settings().config.lease);
         send(acts::annotate_lease(&seen.member, lease, !annotations.is_null(), annotation))
     }
 

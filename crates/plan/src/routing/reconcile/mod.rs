@@ -75,7 +75,7 @@ pub fn postponement(of: Projection, cx: &UnitContext<'_>) -> Option<NextCheck> {
         _ if !cx.holds_old_lease => Some(NextCheck::Wait),
         // A route still reports that another controller is running.
         Projection::Route(_) => None,
-        _ if cx.index.memory.rival.is_some() => Some(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
+        _ if cx.index.memory().rival.is_some() => Some(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
         _ => None,
     }
 }
@@ -146,7 +146,7 @@ impl Reconcile {
     /// Applies the outcome of the write that `decide` returned.
     pub fn absorb(&mut self, act: Act, outcome: Outcome, cx: &mut UnitContext<'_>) {
         if matches!(act.request, Request::Cloudflare { .. }) && may_land(&outcome) {
-            cx.index.memory.unanswered.insert(self.observed.member.clone(), cx.now);
+            cx.index.memory_mut().unanswered.insert(self.observed.member.clone(), cx.now);
         }
         // The request can hold thousands of rules.
         drop(act);
@@ -177,7 +177,7 @@ impl Reconcile {
             // Every edit of a route leads here, and these units already wait to take many edits at once.
             cx.index.wake_logins(cx.wakes);
         }
-        if let Some(predicted) = &mut cx.index.memory.predicted {
+        if let Some(predicted) = &mut cx.index.memory_mut().predicted {
             predicted.errors.remove(member);
             predicted.errors.extend(failure.map(|failure| (member.clone(), failure)));
             return next;
@@ -191,14 +191,14 @@ impl Reconcile {
         const WINDOW: Duration = CREATE_COMPLETES_WITHIN.saturating_add(READS_MAY_LAG);
         let (index, member) = (&mut *cx.index, &self.observed.member);
         // The previous process may have exited with such a write in flight.
-        let first = *index.memory.first_reconcile.get_or_insert(self.began);
-        let inherited = index.memory.served.values().any(ManagedTunnel::is_inherited).then_some(first);
-        let sent = index.memory.unanswered.get(member).copied().max(inherited);
+        let first = *index.memory_mut().first_reconcile.get_or_insert(self.began);
+        let inherited = index.memory().served.values().any(ManagedTunnel::is_inherited).then_some(first);
+        let sent = index.memory().unanswered.get(member).copied().max(inherited);
         let until =
             sent.map(|sent| sent + WINDOW).filter(|until| self.began < *until && next != NextCheck::Forget);
-        let mut has_ended = until.is_none() && index.memory.unanswered.remove(member).is_some();
+        let mut has_ended = until.is_none() && index.memory_mut().unanswered.remove(member).is_some();
         if member.kind == Projection::HostRecords.name()
-            && let Some(seen) = index.memory.records.get_mut(member.key.name.as_str())
+            && let Some(seen) = index.memory_mut().records.get_mut(member.key.name.as_str())
             && (until.is_none() || first + WINDOW <= self.began)
         {
             has_ended |= std::mem::take(&mut seen.may_inherit_a_write);

@@ -55,7 +55,8 @@ impl Unit for PeerTunnels {
     ) -> Flow<NextCheck> {
         let mut zones =
             Vec::from_iter(index.zones_of(&self.account).iter().map(|facts| facts.zone.id.clone()));
-        zones.retain(|zone| index.memory.records.get(zone).is_some_and(|last| !last.connections.is_empty()));
+        zones
+            .retain(|zone| index.memory().records.get(zone).is_some_and(|last| !last.connections.is_empty()));
         let source = index.within(&self.account).min_by_key(|(_, served)| served.failure.is_some());
         let Some((source, _)) = source.filter(|_| !zones.is_empty() && !index.is_preview()) else {
             return Ok(NextCheck::Forget);
@@ -70,7 +71,7 @@ impl Unit for PeerTunnels {
         for zone in zones {
             let mut has_changed = false;
             for (id, known) in
-                index.memory.records.get_mut(&zone).into_iter().flat_map(|last| &mut last.connections)
+                index.memory_mut().records.get_mut(&zone).into_iter().flat_map(|last| &mut last.connections)
             {
                 let connection = tunnels.get(id).map_or(Connection::Deleted, |(_, connection)| *connection);
                 has_changed |= std::mem::replace(known, connection) != connection;

@@ -56,7 +56,7 @@ pub(super) fn recorded_for(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Fl
 /// Whether the hosts of a tunnel are another cluster's to move. This cluster then only leaves a shared tunnel, or has its Lease
 /// from that cluster's backup.
 fn stays_with_another_cluster(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flow<bool> {
-    if !cx.index.settings.has_registry {
+    if !cx.index.settings().has_registry {
         return has_only_foreign_hosts(id, seen, cx);
     }
     let account = &seen.access(&TunnelSource::Default)?.account;

@@ -38,11 +38,11 @@ impl Index {
                 && self.records_in_sync(served, hosts, since)
                 && !hosts.iter().any(|host| served.rules.is_leaving(host));
             served.was_never_ours()
-                || is_seen && !self.memory.records.values().any(|seen| seen.may_keep(hosts))
+                || is_seen && !self.memory().records.values().any(|seen| seen.may_keep(hosts))
         };
         match source {
             Some(source) => self.of(source).is_none_or(is_gone),
-            None => self.memory.served.values().all(is_gone),
+            None => self.memory().served.values().all(is_gone),
         }
     }
 
@@ -58,7 +58,7 @@ impl Index {
         let mut all = going.chain(view.released.iter().map(|(key, hosts)| (key, hosts, None)));
         all.all(|(key, hosts, own)| {
             let since = self.since(key);
-            self.memory.served.iter().all(|(source, served)| {
+            self.memory().served.iter().all(|(source, served)| {
                 match own == Some(source) || served.rules.may_have(key) {
                     true => self.is_gone(Some(source), hosts, since),
                     false => {
@@ -67,14 +67,14 @@ impl Index {
                             || self.records_in_sync(served, hosts, since)
                     }
                 }
-            }) && !self.memory.records.values().any(|seen| seen.may_keep(hosts))
+            }) && !self.memory().records.values().any(|seen| seen.may_keep(hosts))
         }) && !retained.chain([&view.retained]).any(|hosts| self.may_have_unlisted_owner_records(hosts))
     }
 
     /// Whether the records of these hosts are as declared.
     pub(super) fn has_records(&self, served: &ManagedTunnel, hosts: &BTreeSet<String>, since: u64) -> bool {
         self.records_in_sync(served, hosts, since)
-            && self.memory.records.values().all(|seen| seen.frozen.is_disjoint(hosts))
+            && self.memory().records.values().all(|seen| seen.frozen.is_disjoint(hosts))
     }
 
     /// Whether `notices` show that other routes keep all of these hosts on the tunnel `source`.
@@ -99,7 +99,7 @@ impl Index {
         let holds = |id| {
             self.zone(id).is_some_and(|(_, facts)| hosts.iter().any(|host| is_below(host, &facts.zone.name)))
         };
-        self.memory
+        self.memory()
             .records
             .iter()
             .any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
@@ -107,7 +107,7 @@ impl Index {
 
     /// Warnings for the hosts whose records could not be deleted. They do not block other routes.
     pub(super) fn not_removed(&self, hosts: &BTreeSet<String>) -> impl Iterator<Item = Notice> {
-        let refused = self.memory.records.values().flat_map(|seen| &seen.not_removed);
+        let refused = self.memory().records.values().flat_map(|seen| &seen.not_removed);
         refused.filter(|(host, _)| hosts.contains(*host)).map(|(_, notice)| notice.clone())
     }
 
@@ -118,12 +118,12 @@ impl Index {
         hosts: &BTreeSet<String>,
         since: u64,
     ) -> bool {
-        let zones = served.account.as_ref().and_then(|account| self.memory.zones.get(account));
+        let zones = served.account.as_ref().and_then(|account| self.memory().zones.get(account));
         let Some(AccountZones { zones, .. }) = zones else { return hosts.is_empty() };
         let since = since.max(served.since);
         let holds = |zone: &str| hosts.iter().any(|host| is_below(host, zone));
         let looked_at =
-            |id: &String| self.memory.records.get(id).is_some_and(|seen| seen.is_in_sync(hosts, since));
+            |id: &String| self.memory().records.get(id).is_some_and(|seen| seen.is_in_sync(hosts, since));
         zones.iter().filter(|facts| holds(&facts.zone.name)).all(|facts| looked_at(&facts.zone.id))
     }
 
@@ -140,7 +140,7 @@ impl Index {
         seen.extend(self.https_notices(served.and_then(|served| served.account.as_deref()), one));
         if one.is_held() {
             let of_zones =
-                self.memory.records.values().filter_map(|zone| zone.beaten.get(&one.route.key)).flatten();
+                self.memory().records.values().filter_map(|zone| zone.beaten.get(&one.route.key)).flatten();
             seen.extend(of_zones.filter(|notice| is_about_standby(notice.reason())).cloned());
         }
         // A route that is being deleted gets only the sync errors that block its deletion.
@@ -183,16 +183,16 @@ impl Index {
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
         let Some(account) = &served.account else { return notices };
-        notices.extend(self.memory.unlisted.get(account).cloned());
+        notices.extend(self.memory().unlisted.get(account).cloned());
         let hosts = one.hosts.clone().unwrap_or_default();
-        if self.is_preview() || self.memory.zones.get(account).is_some_and(|listed| listed.at >= since) {
+        if self.is_preview() || self.memory().zones.get(account).is_some_and(|listed| listed.at >= since) {
             let inactive: BTreeSet<_> =
                 hosts.iter().filter_map(|host| self.inactive_zone(account, host)).collect();
             notices.extend(inactive.into_iter().cloned().map(Notice::ZoneInactive));
         }
         let zones = self.zones_of(account).iter();
         let ours = zones.filter(|facts| hosts.iter().any(|host| is_below(host, &facts.zone.name)));
-        for seen in ours.filter_map(|facts| self.memory.records.get(&facts.zone.id)) {
+        for seen in ours.filter_map(|facts| self.memory().records.get(&facts.zone.id)) {
             notices.extend(
                 seen.failure
                     .clone()
@@ -201,11 +201,11 @@ impl Index {
             notices.extend(seen.beaten.get(key).into_iter().flatten().cloned());
         }
         if let Some(desired_hosts) =
-            self.declared(view, account).filter(|_| self.memory.zones.contains_key(account))
+            self.declared(view, account).filter(|_| self.memory().zones.contains_key(account))
         {
-            let conflict = |zone: &Zone, host: &str| self.memory.records.get(&zone.id)?.conflicts.get(host);
+            let conflict = |zone: &Zone, host: &str| self.memory().records.get(&zone.id)?.conflicts.get(host);
             let names = self.zone_names(account);
-            let reported = host_notices(&desired_hosts, &names, &self.settings.config.trusted, conflict);
+            let reported = host_notices(&desired_hosts, &names, &self.settings().config.trusted, conflict);
             let tags = one
                 .options
                 .as_ref()

@@ -47,7 +47,7 @@ pub(super) fn find(
     cx: &UnitContext<'_>,
 ) -> Flow<Option<String>> {
     let (index, key) = (&*cx.index, from.key(object.key()));
-    if !index.settings.deletion_guards || object.annotation(DELETION_POLICY) == Some("retain") {
+    if !index.settings().deletion_guards || object.annotation(DELETION_POLICY) == Some("retain") {
         return Ok(None);
     }
     if let Some(KeptBecause::RegistryUnreadable(why)) = index.left_rules(&view.hosts()) {
@@ -56,12 +56,11 @@ pub(super) fn find(
     let address = (from.address)(object).unwrap_or_default();
     let has_served =
         |one: &ManagedTunnel| one.tunnel.as_ref().is_some_and(|one| tunnel_target(&one.id) == address);
-    let last_used = index.memory.served.iter().find(|(_, one)| has_served(one)).map(|(source, _)| source);
+    let last_used = index.memory().served.iter().find(|(_, one)| has_served(one)).map(|(source, _)| source);
     let Some(source) = last_used.or_else(|| view.exposed.first()?.source.as_ref()) else {
         let hidden = view.class_tunnels.get(&key).filter(|tunnel| {
             address.ends_with(TUNNEL_DOMAIN)
-                && (index.watched.topology.scope.has_selector
-                    || index.watched.topology.scope.excludes(&tunnel.namespace))
+                && (index.topology().scope.has_selector || index.topology().scope.excludes(&tunnel.namespace))
         });
         return Ok(hidden.map(|tunnel| {
             format!("Tunnel {tunnel} may still serve this {}; include it in --watch-namespaces and --watch-selector", key.kind)
@@ -72,7 +71,7 @@ pub(super) fn find(
     let all = index.view().unwrap_or_default();
     let staying = || all.exposed.iter().flat_map(|one| one.exposed.served());
     let is_its = |rule: &LiveRule<'_>| {
-        let namespace = namespace_of(rule.service, &index.settings.config.cluster_domain);
+        let namespace = namespace_of(rule.service, &index.settings().config.cluster_domain);
         rule.service.contains("://")
             && rule.host.map_or(last_used.is_some(), |host| hosts.contains(host))
             && namespace.map_or(last_used.is_some(), |namespace| namespace == key.namespace)

@@ -46,8 +46,8 @@ impl Unit for Status {
         let mut next = self.wait_for_remains(from, &object, &view, seen, cx)?;
         let finalizer = self
             .finalizer
-            .and_then(|wanted| finalizer(from, &object, wanted, &cx.index.settings.config.sources));
-        let reported = cx.index.memory.reported.entry(key.clone()).or_default();
+            .and_then(|wanted| finalizer(from, &object, wanted, &cx.index.settings().config.sources));
+        let reported = cx.index.memory_mut().reported.entry(key.clone()).or_default();
         reported.is_ours = if view.exposed.is_empty() { reported.is_ours } else { Some(true) };
         if let Some(act) = finalizer {
             self.address = None;
@@ -84,7 +84,7 @@ impl Unit for Status {
             Outcome::Stale => return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry)),
             outcome => return Err(seen.failed(&outcome, &format!("write the {}", from.route.kind)).into()),
         };
-        let reported = cx.index.memory.reported.entry(from.key(seen.member.key.clone())).or_default();
+        let reported = cx.index.memory_mut().reported.entry(from.key(seen.member.key.clone())).or_default();
         if let Some((tunnel, leads)) = self.address.take() {
             let before = reported.address.take().filter(|writes| writes.value == tunnel);
             let (count, notice) =
@@ -112,7 +112,7 @@ impl Unit for Status {
 impl Status {
     fn of(index: &Index, view: &RoutingView, key: &RouteKey, object: &Resource) -> Self {
         let (mut status, since) = (Self::default(), index.since(key));
-        if let Some(rival) = &index.memory.rival {
+        if let Some(rival) = &index.memory().rival {
             status.notices.extend(view.exposed.iter().map(|_| Notice::Rival(rival.clone())));
             return status;
         }
@@ -191,7 +191,7 @@ impl Status {
             Err(NextStep::Done(Err(error))) => {
                 // The zone may have been deleted.
                 let accounts =
-                    cx.index.memory.zones.keys().filter(|_| {
+                    cx.index.memory().zones.keys().filter(|_| {
                         matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound))
                     });
                 accounts.for_each(|account| cx.index.wake_zones(account, cx.wakes));
@@ -244,12 +244,12 @@ pub(super) fn identity_of(
     let key = from.key(seen.member.key.clone());
     let Some(object) = cx.index.object(key.kind, &seen.member.key).filter(|_| cx.index.watches(from.route))
     else {
-        cx.index.memory.reported.remove(&key);
+        cx.index.memory_mut().reported.remove(&key);
         return end(NextCheck::Forget);
     };
-    if cx.index.memory.reported.get(&key).is_none_or(|reported| reported.uid != object.metadata.uid) {
+    if cx.index.memory().reported.get(&key).is_none_or(|reported| reported.uid != object.metadata.uid) {
         cx.index
-            .memory
+            .memory_mut()
             .reported
             .insert(key, Box::new(Reported { uid: object.metadata.uid.clone(), ..Reported::default() }));
     }

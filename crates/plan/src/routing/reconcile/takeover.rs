@@ -97,7 +97,7 @@ pub(super) fn owned(
     let last = if foreign.is_empty() { rules.last() } else { None };
     let default_backend = last.and_then(|rule| text(rule, "service")).filter(is_in_use);
     if foreign.is_empty() && default_backend.is_none()
-        || cx.index.settings.config.adopts_configuration
+        || cx.index.settings().config.adopts_configuration
         || matches!(users, Users::ThisCluster | Users::Forgotten)
         || *source == TunnelSource::Default && is_strrl(seen.cluster(ClusterQuery::StrrlTunnel)?)
     {
@@ -114,7 +114,7 @@ pub(super) fn owned(
         return end(NextCheck::Wait);
     }
     let refusal = Notice::ForeignRules(summary(&foreign));
-    let zones = served.account.as_ref().and_then(|account| cx.index.memory.zones.get(account));
+    let zones = served.account.as_ref().and_then(|account| cx.index.memory().zones.get(account));
     let now = match (&served.taken, zones) {
         _ if foreign.is_empty() || forget.is_some() => return send(record(source, Some(id), seen, cx)?),
         (TunnelOwnership::Proven, _) => return send(record(source, Some(id), seen, cx)?),
@@ -173,7 +173,7 @@ pub(super) fn record(
     let mut act = annotate(source, (TUNNEL_TAKEN, id), seen, cx)?;
     let Request::Kubernetes(patch) = &mut act.request else { return Ok(act) };
     // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
-    if let (TunnelSource::Default, Some(flags)) = (source, &cx.index.settings.config.flags) {
+    if let (TunnelSource::Default, Some(flags)) = (source, &cx.index.settings().config.flags) {
         let value = id.map(|id| recorded_tunnels::value(&flags.name, id));
         let annotations = &mut patch.body["metadata"]["annotations"];
         annotations[DEFAULT_TUNNEL] = value.into();
@@ -217,7 +217,7 @@ pub(super) fn annotate(
     let TunnelSource::Tunnel(key) = source else {
         // Without leader election, the Lease may not exist.
         let exists = !seen.cluster(ClusterQuery::Lease)?.is_null();
-        let lease = Key::new(&cx.index.settings.config.namespace, cx.index.settings.config.lease);
+        let lease = Key::new(&cx.index.settings().config.namespace, cx.index.settings().config.lease);
         return Ok(acts::annotate_lease(&seen.member, lease, exists, annotation));
     };
     match cx.resources.get(TUNNEL_KIND, key) {

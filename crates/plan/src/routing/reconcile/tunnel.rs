@@ -66,7 +66,7 @@ impl Unit for Tunnel {
             .as_str()
             .ok_or(ReconcileError::fault("Cloudflare returned no ID for the new tunnel"))?;
         self.created = Some(id.to_owned());
-        if let Some(served) = cx.index.memory.served.get_mut(&self.source) {
+        if let Some(served) = cx.index.memory_mut().served.get_mut(&self.source) {
             served.created = Some(cx.now);
         }
         Ok(())
@@ -75,7 +75,7 @@ impl Unit for Tunnel {
     fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut UnitContext<'_>) {
         // If the account is unresolved, keep the more precise error that was derived from the caches.
         if let (Err(error), TunnelSource::Default) = (done, &self.source)
-            && let Some(served) = cx.index.memory.served.get_mut(&self.source)
+            && let Some(served) = cx.index.memory_mut().served.get_mut(&self.source)
             && (served.tunnel.is_none() && served.account.is_some())
             && served.failure.replace(error.notice()) != served.failure
         {
@@ -121,7 +121,7 @@ impl Tunnel {
         }
         let previous = previous_tunnels::find(&tunnel, seen, cx)?;
         let recorded = previous_tunnels::recorded_for(&id, seen, cx)?;
-        let Some(served) = cx.index.memory.served.get_mut(source) else { return Ok(NextCheck::Forget) };
+        let Some(served) = cx.index.memory_mut().served.get_mut(source) else { return Ok(NextCheck::Forget) };
         served.deleted_tunnels = deleted;
         if let Some(why) = unusable {
             served.replace(None, None);
@@ -160,7 +160,7 @@ impl Tunnel {
 
     /// Stores the warning that the default tunnel has another name, for the log and its routes.
     fn report_rename(&self, warning: Option<String>, cx: &mut UnitContext<'_>) {
-        if let Some(served) = cx.index.memory.served.get_mut(&self.source)
+        if let Some(served) = cx.index.memory_mut().served.get_mut(&self.source)
             && served.rename_warning != warning
         {
             cx.effects.warnings.extend(warning.clone());
@@ -187,7 +187,7 @@ impl Tunnel {
         if is_named || !cx.index.is_unused_and_empty(&self.source, &view) {
             return Ok(if is_named { NextCheck::Resync } else { NextCheck::Wait });
         }
-        if let Some(predicted) = &mut cx.index.memory.predicted {
+        if let Some(predicted) = &mut cx.index.memory_mut().predicted {
             predicted.left.extend(tunnel.map(|tunnel| (key.clone(), tunnel)));
         }
         send(takeover::record(&self.source, None, seen, cx)?)
@@ -212,7 +212,7 @@ impl Tunnel {
     /// Queues the tunnel's rules and connector, and the account's zones if they are not listed yet.
     fn wake_dependents(&self, UnitContext { index, wakes, .. }: &mut UnitContext<'_>) {
         let account = index.of(&self.source).and_then(|served| served.account.as_ref());
-        if let Some(account) = account.filter(|account| !index.memory.zones.contains_key(*account)) {
+        if let Some(account) = account.filter(|account| !index.memory().zones.contains_key(*account)) {
             index.wake_zones(account, wakes);
             index.wake_routes([], wakes);
         }

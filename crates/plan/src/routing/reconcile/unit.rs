@@ -76,11 +76,11 @@ pub(super) trait Unit: Send {
 impl UnitContext<'_> {
     /// Ends the reconcile while STRRL's ingress controller may still be writing.
     pub(super) fn wait_for_predecessor(&mut self, seen: &Answers) -> Flow<()> {
-        if self.index.settings.config.flags.is_none() {
+        if self.index.settings().config.flags.is_none() {
             // Without a default tunnel, STRRL's ingress controller serves other Ingresses and shares no tunnel with kflare.
             return Ok(());
         }
-        if self.index.settings.config.observes_only {
+        if self.index.settings().config.observes_only {
             // Observing is meant to run beside the other controller.
             return Ok(());
         }
@@ -88,11 +88,11 @@ impl UnitContext<'_> {
             return end(NextCheck::Fault(None));
         }
         let rival = seen.cluster(ClusterQuery::Predecessor)?.as_str().map(str::to_owned);
-        if self.index.memory.rival != rival {
+        if self.index.memory().rival != rival {
             self.effects.warnings.extend(rival.iter().map(|name| {
                 format!("STRRL's ingress controller is still running; routing changes are paused until Deployment {name} is scaled to 0")
             }));
-            self.index.memory.rival.clone_from(&rival);
+            self.index.memory_mut().rival.clone_from(&rival);
             self.index.wake_routes([], self.wakes);
             self.index.wake_tunnels(self.wakes);
         }
@@ -113,7 +113,8 @@ impl UnitContext<'_> {
         if removal.is_some() && seen.cluster(ClusterQuery::IsCacheCurrent(at))? != true {
             return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry));
         }
-        let Some(delay) = self.index.memory.pending_removals.delay(&seen.member, removal, self.now) else {
+        let Some(delay) = self.index.memory_mut().pending_removals.delay(&seen.member, removal, self.now)
+        else {
             return Ok(());
         };
         self.effects.warnings.extend(delay.warning);

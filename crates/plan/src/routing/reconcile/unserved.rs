@@ -20,7 +20,7 @@ use crate::routing::tunnel::rules::Rule;
 impl Index {
     /// The rules that were last known to be in Cloudflare.
     pub(super) fn written_rules(&self) -> impl Iterator<Item = &Rule> {
-        self.memory.served.values().filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten()
+        self.memory().served.values().filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten()
     }
 
     /// Adds to each failed sync of a route the hosts that it leaves unserved.
@@ -82,7 +82,7 @@ impl Index {
             let Some(account) = tunnel.and_then(|tunnel| tunnel.account.as_ref()) else { continue };
             let zones = self.zone_names(account);
             for host in exposed.served().iter().filter_map(|path| path.host.as_ref()) {
-                let Some(last) = zone_of(host, &zones).and_then(|zone| self.memory.records.get(&zone.id))
+                let Some(last) = zone_of(host, &zones).and_then(|zone| self.memory().records.get(&zone.id))
                 else {
                     continue;
                 };

@@ -32,12 +32,12 @@ impl Zones {
         // The token of any working tunnel in the account can list the zones for all of them.
         let source = index.within(account).min_by_key(|(_, served)| served.failure.is_some());
         let Some(source) = source.map(|(source, _)| source.clone()) else {
-            index.memory.zones.remove(account);
-            index.memory.unlisted.remove(account);
-            index.memory.https.by_account.remove(account);
+            index.memory_mut().zones.remove(account);
+            index.memory_mut().unlisted.remove(account);
+            index.memory_mut().https.by_account.remove(account);
             return end(NextCheck::Forget);
         };
-        let is_https_due = index.memory.https.due.remove(account);
+        let is_https_due = index.memory_mut().https.due.remove(account);
         Ok(Self { account: account.to_owned(), source, at: index.changes(), is_https_due })
     }
 
@@ -47,7 +47,7 @@ impl Zones {
         let zones = Vec::from_iter(zones.iter().map(|facts| facts.zone.clone()));
         let mut settings = BTreeMap::new();
         for zone in zones_asked_for(&view, &zones) {
-            let setting = match cx.index.memory.https.get(&self.account, zone) {
+            let setting = match cx.index.memory().https.get(&self.account, zone) {
                 Some(known) if !self.is_https_due && seen.class != Class::Drift => known,
                 known => match seen.get(
                     &self.source,
@@ -65,7 +65,7 @@ impl Zones {
             };
             settings.insert(zone.to_owned(), setting);
         }
-        let known = cx.index.memory.https.by_account.entry(self.account.clone()).or_default();
+        let known = cx.index.memory_mut().https.by_account.entry(self.account.clone()).or_default();
         if *known != settings {
             *known = settings;
             let asking = view.exposed.iter().filter(|routed| routed.exposed.https.is_some());
@@ -80,23 +80,25 @@ impl Unit for Zones {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
         let mut zones = ZoneInfo::parse(listed);
-        zones.retain(|one| cx.index.settings.config.domains.overlaps(&one.zone.name));
+        zones.retain(|one| cx.index.settings().config.domains.overlaps(&one.zone.name));
         self.read_https(&zones, seen, cx)?;
         let UnitContext { index, wakes, resources, .. } = cx;
-        let before =
-            index.memory.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
-        index.memory.unlisted.remove(account);
+        let before = index
+            .memory_mut()
+            .zones
+            .insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
+        index.memory_mut().unlisted.remove(account);
         index.refresh_publishers(*resources, wakes);
         let Some(view) = index.view() else { return Ok(NextCheck::Drift) };
         let is_newer = before.as_ref().is_some_and(|before| before.at < self.at);
         if before.as_ref().is_none_or(|before| before.zones != zones) {
             let mut gone = before.map(|before| before.zones).unwrap_or_default();
             gone.retain(|old| zones.iter().all(|one| one.zone.id != old.zone.id));
-            gone.iter().for_each(|old| drop(index.memory.records.remove(&old.zone.id)));
+            gone.iter().for_each(|old| drop(index.memory_mut().records.remove(&old.zone.id)));
             index.compare_desired(&view, wakes);
             index.wake_handed_over(wakes);
             // Another plan may have room for more records.
-            if index.memory.records.values().any(|last| last.full.is_some()) {
+            if index.memory().records.values().any(|last| last.full.is_some()) {
                 index.wake_records(account, wakes);
             }
             // Records in the new zones may prove ownership of a tunnel.
@@ -130,9 +132,9 @@ impl Unit for Zones {
         // If an earlier list is cached, records can still be written, so routes get no warning.
         if let Err(error) = done
             && error.again != NextCheck::Wait
-            && !cx.index.memory.zones.contains_key(&self.account)
+            && !cx.index.memory().zones.contains_key(&self.account)
         {
-            cx.index.memory.unlisted.insert(self.account.clone(), error.notice());
+            cx.index.memory_mut().unlisted.insert(self.account.clone(), error.notice());
             cx.index.wake_routes([], cx.wakes);
         }
     }

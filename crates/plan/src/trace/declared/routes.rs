@@ -78,11 +78,11 @@ impl Routes {
             .standing_events()
             .map(|(route, events, is_synced)| (route.member(), events.to_vec(), is_synced));
         Some(Self {
-            config: Arc::clone(&index.settings.config),
+            config: Arc::clone(&index.settings().config),
             view: index.view()?,
             topology: Topology {
-                scope: index.watched.topology.scope.clone(),
-                ..Topology::of(&index.settings.config, &index.watched.topology.objects)
+                scope: index.topology().scope.clone(),
+                ..Topology::of(&index.settings().config, &index.topology().objects)
             },
             objects: routes
                 .map(|(source, key, row)| (source.key(key.clone()), Arc::clone(&row.bytes), row.is_prepared))
@@ -91,7 +91,7 @@ impl Routes {
             reports: reports.collect(),
             default_tunnel: index.default_tunnel_id().map(str::to_owned),
             kept_hosts: default.and_then(|served| served.rules.noted_hosts.clone()).unwrap_or_default(),
-            blocked_hosts: index.memory.marks.blocked_hosts(),
+            blocked_hosts: index.memory().marks.blocked_hosts(),
         })
     }
 

@@ -40,7 +40,7 @@ struct Agreement<'v> {
 
 impl<'a, 'c> Planner<'a, 'c> {
     pub(super) fn new(cx: &'a UnitContext<'c>, view: &'a RoutingView) -> Self {
-        let all = cx.index.watched.topology.applications.iter().flatten();
+        let all = cx.index.topology().applications.iter().flatten();
         let wildcards =
             all.filter(|(_, other)| other.addresses().any(|(host, _)| host.contains('*'))).collect();
         let (logins, unneeded_since) = (Logins::default(), BTreeMap::new());
@@ -56,7 +56,7 @@ impl<'a, 'c> Planner<'a, 'c> {
     }
 
     pub(super) fn plan(&mut self, key: &Key, routes: &LoginRoutes<'_>) {
-        let application = self.cx.index.watched.topology.applications.as_ref().and_then(|all| all.get(key));
+        let application = self.cx.index.topology().applications.as_ref().and_then(|all| all.get(key));
         let agreement = self.agreement(key, routes);
         match (application, application.and_then(|application| application.created.as_deref())) {
             (Some(application), Some(created)) => {
@@ -114,7 +114,7 @@ impl<'a, 'c> Planner<'a, 'c> {
     /// Whether the application has just been written, and the watch has yet to show that.
     fn awaits_watch(&mut self, key: &Key) -> bool {
         let until =
-            self.cx.index.memory.logins.unseen_writes.get(key).map(|sent| *sent + LOGIN_WRITE_SHOWS_WITHIN);
+            self.cx.index.memory().logins.unseen_writes.get(key).map(|sent| *sent + LOGIN_WRITE_SHOWS_WITHIN);
         let until = until.filter(|until| self.cx.now < *until);
         until.into_iter().for_each(|until| self.logins.recheck_at(until));
         until.is_some()
@@ -122,7 +122,7 @@ impl<'a, 'c> Planner<'a, 'c> {
 
     fn create(&mut self, key: &Key, agreement: &Agreement<'_>) {
         let Agreement { request, routed, routes } = agreement;
-        let labels = self.cx.index.watched.topology.namespaces.get(key.namespace.as_str());
+        let labels = self.cx.index.topology().namespaces.get(key.namespace.as_str());
         if routed.exposed.is_paused() || labels.is_some_and(|labels| labels.contains_key(NAMESPACE_DELETED)) {
             return;
         }
@@ -310,14 +310,14 @@ impl<'a, 'c> Planner<'a, 'c> {
         let is_given_up =
             routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
         // The user's application gets the object in Cloudflare, so nothing that relies on it is opened.
-        let mut all = index.watched.topology.applications.iter().flatten();
+        let mut all = index.topology().applications.iter().flatten();
         let has_successor = is_given_up
             && all.any(|(other, own)| other.namespace == key.namespace && own.succeeds(application));
         let relying = if has_successor { &[][..] } else { &routes.relying };
         if relying.iter().any(|(route, _)| self.stays(&route.key)) {
             return;
         }
-        let since = index.memory.logins.unneeded_since.get(key).copied().unwrap_or(self.cx.now);
+        let since = index.memory().logins.unneeded_since.get(key).copied().unwrap_or(self.cx.now);
         self.unneeded_since.insert(key.clone(), since);
         // A deleted route is served until its rules are removed.
         if !routes.asking.is_empty() || !relying.is_empty() {
@@ -327,7 +327,7 @@ impl<'a, 'c> Planner<'a, 'c> {
         if application.account.as_ref().is_some_and(|account| self.cx.resources.is_frozen(account)) {
             return;
         }
-        let until = since + index.settings.rename_grace;
+        let until = since + index.settings().rename_grace;
         if self.cx.now < until && !is_given_up && !index.is_preview() {
             self.logins.recheck_at(until);
         } else if !self.may_be_needed(key, routes) && !self.awaits_watch(key) {
@@ -338,12 +338,15 @@ impl<'a, 'c> Planner<'a, 'c> {
     /// Whether a route or a rule that the view does not show may need the application.
     fn may_be_needed(&self, key: &Key, routes: &LoginRoutes<'_>) -> bool {
         let (index, host) = (&*self.cx.index, key.name.as_str());
-        if index.settings.is_partial || index.gateway_api() == GatewayApi::Hidden {
+        if index.settings().is_partial || index.gateway_api() == GatewayApi::Hidden {
             return true;
         }
         // A paused route keeps the rules of a host that it no longer names.
-        let mut tunnels =
-            index.memory.served.values().filter(|tunnel| tunnel.ours().is_some() && !tunnel.rules.is_deleted);
+        let mut tunnels = index
+            .memory()
+            .served
+            .values()
+            .filter(|tunnel| tunnel.ours().is_some() && !tunnel.rules.is_deleted);
         let may_keep_rule = routes.others.is_empty()
             && tunnels.any(|tunnel| tunnel.rules.at.is_none() || tunnel.rules.kept_hosts.contains(host));
         let is_unreadable = |routed: &Routed| {

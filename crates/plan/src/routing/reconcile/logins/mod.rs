@@ -48,7 +48,7 @@ pub(super) struct Logins {
 
 impl Logins {
     pub(super) fn begin(cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let (false, Some(view)) = (cx.index.settings.config.observes_only, cx.index.view()) else {
+        let (false, Some(view)) = (cx.index.settings().config.observes_only, cx.index.view()) else {
             return end(NextCheck::Wait);
         };
         let mut planner = Planner::new(cx, &view);
@@ -56,7 +56,7 @@ impl Logins {
             planner.plan(&key, &routes);
         }
         let (logins, unneeded_since) = planner.finish();
-        cx.index.memory.logins.unneeded_since = unneeded_since;
+        cx.index.memory_mut().logins.unneeded_since = unneeded_since;
         Ok(Self { routes_changed: cx.index.objects_changed(), ..logins })
     }
 
@@ -100,8 +100,8 @@ impl Unit for Logins {
             self.recheck_at(cx.now);
         }
         let notices = std::mem::take(&mut self.notices);
-        cx.wakes.extend(changed(&cx.index.memory.logins.notices, &notices).iter().filter_map(member_of));
-        cx.index.memory.logins.notices = notices;
+        cx.wakes.extend(changed(&cx.index.memory().logins.notices, &notices).iter().filter_map(member_of));
+        cx.index.memory_mut().logins.notices = notices;
         match (self.failure.take(), self.due) {
             (Some(failure), _) => Err(failure.into()),
             (None, Some(due)) if due <= cx.now => Ok(NextCheck::Now(Class::User)),
@@ -113,14 +113,14 @@ impl Unit for Logins {
     /// A write that fails, for example at a namespace's quota, does not hold up the others.
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let Some(ApplicationWrite { verb, key, routes, .. }) = self.writes.pop_front() else { return Ok(()) };
-        let applications = cx.index.watched.topology.applications.as_ref();
+        let applications = cx.index.topology().applications.as_ref();
         let is_shown = match (verb, applications.and_then(|all| all.get(&key))) {
             (Verb::Delete, shown) => {
                 shown.and_then(|shown| shown.created.as_ref()).is_none_or(|created| created.is_deleting)
             }
             (_, shown) => shown.is_some(),
         };
-        let unseen = &mut cx.index.memory.logins.unseen_writes;
+        let unseen = &mut cx.index.memory_mut().logins.unseen_writes;
         match (verb, &outcome) {
             (Verb::Create | Verb::Patch, Outcome::Done(_)) | (Verb::Delete, Outcome::Gone) if is_shown => {}
             (Verb::Create, Outcome::Done(_)) | (Verb::Delete, Outcome::Gone) => {

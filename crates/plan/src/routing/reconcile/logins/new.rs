@@ -59,7 +59,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         self.ensure_is_no_destination(key)?;
         // The account matches --watch-selector, so its labels make the application match too. Any other might get it pruned.
         let mut labels = account.metadata.labels.clone();
-        labels.retain(|label, _| index.watched.topology.scope.selector_keys.contains(label));
+        labels.retain(|label, _| index.topology().scope.selector_keys.contains(label));
         labels.insert(CREATED_FOR.to_owned(), CREATED_FOR_LOGIN.to_owned());
         spec["accountRef"] = json!({ "name": account.metadata.name });
         let metadata = json!({ "namespace": key.namespace, "name": key.name, "labels": labels });
@@ -74,7 +74,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         namespace: &str,
     ) -> Result<Resource, Obstacle> {
         let UnitContext { index, resources, .. } = self.cx;
-        let name = match (source, index.settings.config.flags.as_ref().map(|flags| &flags.access)) {
+        let name = match (source, index.settings().config.flags.as_ref().map(|flags| &flags.access)) {
             (TunnelSource::Tunnel(key), _) => {
                 let tunnel = resources.get(TUNNEL_KIND, key);
                 Some(text(&tunnel.found().ok_or(Obstacle::Pending)?.spec["accountRef"], "name").to_owned())
@@ -96,13 +96,13 @@ impl<'a, 'c> NewLogins<'a, 'c> {
             candidates.extend(is_of_tunnel.then_some(account));
         }
         let labels =
-            index.watched.topology.namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
+            index.topology().namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
         let best = candidates
             .into_iter()
             .min_by_key(|account| (account.is_deleting(), !access::lists(account, namespace, &labels)));
         match best {
             Some(account) => Ok(account),
-            None if name.is_some() || index.settings.is_partial => Err(Obstacle::Pending),
+            None if name.is_some() || index.settings().is_partial => Err(Obstacle::Pending),
             None => Err(Obstacle::Refused(format!(
                 "annotation {LOGIN} needs a CloudflareAccount for the tunnel's account; ask an administrator to create one"
             ))),
@@ -146,12 +146,12 @@ impl<'a, 'c> NewLogins<'a, 'c> {
     ) -> Result<(), Obstacle> {
         let (index, host) = (&*self.cx.index, request.application.name.as_str());
         let zones = tunnel.account.as_ref().map(|account| index.zone_names(account)).unwrap_or_default();
-        let records = zone_of(host, &zones).and_then(|zone| index.memory.records.get(&zone.id));
+        let records = zone_of(host, &zones).and_then(|zone| index.memory().records.get(&zone.id));
         if records.is_some_and(|records| records.is_of_route(host)) {
             return Ok(());
         }
         let is_unread = index.is_preview()
-            && tunnel.account.as_ref().is_none_or(|account| !index.memory.zones.contains_key(account));
+            && tunnel.account.as_ref().is_none_or(|account| !index.memory().zones.contains_key(account));
         if is_unread && routed.exposed.wants_record(host) {
             return Ok(());
         }
@@ -173,7 +173,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
     fn ensure_is_no_destination(&self, own: &Key) -> Result<(), Obstacle> {
         let taken = self.taken.get_or_init(|| {
             let mut taken = BTreeMap::new();
-            let all = self.cx.index.watched.topology.applications.iter().flatten();
+            let all = self.cx.index.topology().applications.iter().flatten();
             for (key, other) in all.filter(|(_, other)| other.created.is_none()) {
                 taken.extend(
                     other.addresses().filter(|(_, path)| path.is_empty()).map(|(host, _)| (host, key)),
@@ -203,7 +203,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
     fn ensure_none_is_coming(&self, own: &Key) -> Result<(), Obstacle> {
         let index = &*self.cx.index;
         let coming = self.coming.get_or_init(|| {
-            let all = index.watched.topology.applications.iter().flatten();
+            let all = index.topology().applications.iter().flatten();
             all.filter(|(_, other)| other.created.is_none() && !other.unprotected.is_empty()).collect()
         });
         for (key, other) in coming {
@@ -217,7 +217,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
             }
             if covers
                 && (key.namespace == own.namespace
-                    || !index.settings.config.trusted.is_tenant(&key.namespace))
+                    || !index.settings().config.trusted.is_tenant(&key.namespace))
             {
                 return Err(Obstacle::Refused(format!(
                     "{APPLICATION_KIND} {key} is meant to cover it; use another host, or annotation {ACCESS} in place of {LOGIN}"

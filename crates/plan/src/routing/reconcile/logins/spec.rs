@@ -50,7 +50,7 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
                 ensure_usable(policy, &application.namespace, account, cx)
             }
             // The plan was not given the cluster, which may have it.
-            None if cx.index.settings.is_partial => Ok(()),
+            None if cx.index.settings().is_partial => Ok(()),
             _ => {
                 // A name with a dot is more likely a mail domain.
                 missing_count += usize::from(!key.name.contains('.'));
@@ -139,9 +139,9 @@ fn ensure_usable(
     cx: &UnitContext<'_>,
 ) -> Result<(), String> {
     let labels =
-        cx.index.watched.topology.namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
+        cx.index.topology().namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
     let (grants, is_tenant) =
-        (&policy.spec["allowedNamespaces"], cx.index.settings.config.trusted.is_tenant(namespace));
+        (&policy.spec["allowedNamespaces"], cx.index.settings().config.trusted.is_tenant(namespace));
     let is_open = || {
         let own = cx.resources.get(account_kind(), &Key::new("", text(&policy.spec["accountRef"], "name")));
         own.found().is_none_or(|own| {

@@ -63,7 +63,7 @@ impl Index {
     /// or adopt a record that is being written.
     #[must_use]
     pub fn awaited_write(&self, zone: &str, record: &MemberId, cache: &dyn Resources) -> Option<MemberId> {
-        let detached = &self.memory.records.get(zone)?.detached;
+        let detached = &self.memory().records.get(zone)?.detached;
         if detached.is_empty() || cache.external_id(record.kind, &record.key).is_some() {
             return None;
         }

@@ -9,7 +9,7 @@ use crate::routing::reconcile::RegistryStage;
 impl Records {
     /// Gives each shared host to the namespace that the registry lists, if that has a route for it here.
     pub(super) fn follow_holders(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        if !cx.index.needs_served_hosts(&self.view) || !cx.index.settings.has_registry {
+        if !cx.index.needs_served_hosts(&self.view) || !cx.index.settings().has_registry {
             return Ok(());
         }
         cx.index.load_holders(&self.view, seen)?;
@@ -56,7 +56,7 @@ impl Records {
         };
         let mut objects = Vec::new();
         for (host, namespace) in
-            index.memory.holders.routes.stored.iter().filter(|(host, _)| self.is_here(host))
+            index.memory().holders.routes.stored.iter().filter(|(host, _)| self.is_here(host))
         {
             let [shared, holder] = registry.host_holder(host, namespace);
             if registry.is_listed_by_owner(holder) || (!registry.is_listed_by_sibling(shared) && serves(host))

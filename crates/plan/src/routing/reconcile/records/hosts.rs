@@ -42,7 +42,7 @@ impl Records {
                 source: &self.source,
                 seen,
                 now: self.time,
-                tenants_domain: has_tenants.then_some(&index.settings.config.cluster_domain),
+                tenants_domain: has_tenants.then_some(&index.settings().config.cluster_domain),
                 tunnels: None,
                 rules: BTreeMap::new(),
                 result: placements,
@@ -60,7 +60,7 @@ impl Records {
             permitted_hosts: self.view.permitted_hosts.clone(),
         };
         let mut plans = plan_zone(scope, standing, &others);
-        plans.retain(|plan| index.settings.config.domains.includes(&plan.host));
+        plans.retain(|plan| index.settings().config.domains.includes(&plan.host));
         if let Some(registry) = registry {
             for plan in plans.iter().filter(|plan| matches!(plan.outcome, HostOutcome::Conflict(_))) {
                 if let Some(Placement::Elsewhere(state)) = others.placements.get(&plan.host) {
@@ -81,7 +81,7 @@ impl Records {
             let Some(moved) = planned.placements.moves.get(host) else { continue };
             for route in self.desired.named_by.get(host).into_iter().flatten() {
                 cx.wakes.extend(member_of(route));
-                if let Some(reported) = cx.index.memory.reported.get_mut(route) {
+                if let Some(reported) = cx.index.memory_mut().reported.get_mut(route) {
                     reported.queued.push(Notice::of_standby(host, moved));
                 }
             }

@@ -57,14 +57,18 @@ impl Records {
     pub(super) fn apply_marks(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let gateways = Vec::from_iter(self.published_gateways().cloned());
         let new_hosts = self.new_hosts();
-        let registers = cx.index.settings.has_registry && !cx.index.is_preview();
-        if gateways.is_empty() || cx.index.settings.is_partial || (new_hosts.is_empty() && !registers) {
+        let registers = cx.index.settings().has_registry && !cx.index.is_preview();
+        if gateways.is_empty() || cx.index.settings().is_partial || (new_hosts.is_empty() && !registers) {
             return Ok(());
         }
-        if !cx.index.memory.marks.is_loaded() {
-            cx.index.memory.marks.load(seen.cluster(ClusterQuery::Lease)?).map_err(ReconcileError::fault)?;
+        if !cx.index.memory().marks.is_loaded() {
+            cx.index
+                .memory_mut()
+                .marks
+                .load(seen.cluster(ClusterQuery::Lease)?)
+                .map_err(ReconcileError::fault)?;
         }
-        let registry = if cx.index.settings.has_registry {
+        let registry = if cx.index.settings().has_registry {
             Some(seen.registry(&self.account, RegistryStage::Cached, RegistryRequest::default())?)
         } else {
             None
@@ -76,7 +80,7 @@ impl Records {
         let unknown = registry.filter(|registry| registry.read_at.is_none()).and_then(Registry::read_error);
         for host in new_hosts {
             let blocked = |(gateway, blocking): &(RouteKey, BTreeSet<Mark>)| {
-                let mark = cx.index.memory.marks.of(&gateway.key()).intersection(blocking).min().copied();
+                let mark = cx.index.memory().marks.of(&gateway.key()).intersection(blocking).min().copied();
                 let why = mark.map(Blocked::Marked).or_else(|| unknown.clone().map(Blocked::Unknown))?;
                 Some((gateway.clone(), why))
             };
@@ -94,7 +98,7 @@ impl Records {
     pub(super) fn mark_objects(&self, index: &Index, registry: &Registry) -> Vec<u64> {
         let mut objects = Vec::new();
         for gateway in self.published_gateways().map(|gateway| gateway.route.key.key()) {
-            let marks = index.memory.marks.of(&gateway);
+            let marks = index.memory().marks.of(&gateway);
             objects.extend(marks.iter().map(|mark| registry.gateway_mark(&gateway, mark.name())));
         }
         objects
@@ -107,7 +111,7 @@ impl Records {
         let last = self.last(cx.index);
         let is_news = last.at.is_none() || last.marked != hosts;
         last.marked = hosts;
-        if is_news && cx.index.memory.marks.is_loaded() && !cx.index.memory.marks.is_empty() {
+        if is_news && cx.index.memory().marks.is_loaded() && !cx.index.memory().marks.is_empty() {
             cx.index.wake_marker(cx.wakes);
         }
     }

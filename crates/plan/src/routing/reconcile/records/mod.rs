@@ -129,7 +129,7 @@ impl Unit for Records {
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let (plans, desired): (Vec<&HostPlan>, _) = (self.batches.sending.iter().collect(), &self.desired);
-        if let Some(LastRecordsSync { synced, .. }) = cx.index.memory.records.get(&self.facts.zone.id) {
+        if let Some(LastRecordsSync { synced, .. }) = cx.index.memory().records.get(&self.facts.zone.id) {
             let live = self.live.as_deref().unwrap_or_default();
             let state = ZoneState { live, desired, synced, is_deleted: &|key| cx.index.is_deleted(key) };
             cx.effects.changes.extend(audit::changes(&state, &plans, &outcome));
@@ -193,7 +193,7 @@ impl Records {
         let begun = Self::snapshot(zone, class, time, cx).and_then(|records| {
             cx.wait_for_finalizers(Projection::HostRecords, zone, &records.view).map(|()| records)
         });
-        if let (Err(_), Some(last)) = (&begun, cx.index.memory.records.get_mut(zone)) {
+        if let (Err(_), Some(last)) = (&begun, cx.index.memory_mut().records.get_mut(zone)) {
             last.due_for = None;
         }
         begun
@@ -205,7 +205,7 @@ impl Records {
         let needs_rules = view.as_ref().is_some_and(|view| cx.index.needs_served_hosts(view));
         if needs_rules && cx.index.has_unread_tunnel() && cx.index.zone(zone).is_some() {
             // Only the live rules say which routes may use their hosts. Their reconcile queues a zone without a digest.
-            cx.index.memory.records.entry(zone.to_owned()).or_default().desired_digest = None;
+            cx.index.memory_mut().records.entry(zone.to_owned()).or_default().desired_digest = None;
             return end(NextCheck::Wait);
         }
         let index = &*cx.index;
@@ -274,7 +274,7 @@ impl Records {
     }
 
     fn last<'k>(&self, index: &'k mut Index) -> &'k mut LastRecordsSync {
-        index.memory.records.entry(self.facts.zone.id.clone()).or_default()
+        index.memory_mut().records.entry(self.facts.zone.id.clone()).or_default()
     }
 
     fn is_here(&self, host: &str) -> bool {
@@ -333,9 +333,9 @@ impl Records {
         let (managing, others): (Vec<_>, Vec<_>) = self.view.exposed.iter().partition(manages_dns);
         let unmanaged = &hosts_of(&others) - &hosts_of(&managing);
         named.chain(routed.map(|(host, _)| host)).any(|host| self.is_here(host) && !unmanaged.contains(host))
-            || index.memory.records.get(&self.facts.zone.id).is_some_and(|last| last.synced.has_hosts())
+            || index.memory().records.get(&self.facts.zone.id).is_some_and(|last| last.synced.has_hosts())
             || index
-                .memory
+                .memory()
                 .predicted
                 .as_ref()
                 .is_some_and(|predicted| predicted.has_live_host(|host| self.is_here(host)))
@@ -351,10 +351,10 @@ impl Records {
             desired_hosts: &self.desired,
             tunnels: &self.tunnels,
             deleted_tunnels: &deleted.clone(),
-            comments: index.settings.config.comments.as_ref(),
+            comments: index.settings().config.comments.as_ref(),
             comment_characters_max: dns_comment(&self.facts.plan),
             hashes_wildcards: index
-                .memory
+                .memory()
                 .records
                 .get(&self.facts.zone.id)
                 .is_some_and(|last| last.hashes_wildcards),
@@ -372,7 +372,7 @@ impl Records {
         let undeleted = plans.iter().filter_map(awaits_registry).collect();
         plans.retain(|plan| !self.elsewhere.contains(&plan.host));
         let mut orphans = orphans(&scope, &standing);
-        orphans.retain(|name| self.desired.is_complete && index.settings.config.domains.includes(name));
+        orphans.retain(|name| self.desired.is_complete && index.settings().config.domains.includes(name));
         let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
         cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
             format!("CNAME {name} points at the tunnel, but no {ANY_ROUTE} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
@@ -386,7 +386,7 @@ impl Records {
             !(matches!(plan.outcome, HostOutcome::LetGo { .. }) && unchecked.contains(&plan.host))
         });
         let mut postponed = departures(&plans, live, &self.desired);
-        if let Some(predicted) = &mut cx.index.memory.predicted {
+        if let Some(predicted) = &mut cx.index.memory_mut().predicted {
             predicted.add_hosts(&self.facts.zone.name, &plans);
             predicted.deleted_tunnels.extend(deleted);
             postponed.clear();

@@ -32,7 +32,7 @@ pub(crate) struct ZoneHosts<'a> {
 impl<'a> ZoneHosts<'a> {
     /// Returns the newest registry that the reconcile has, if the cluster has one.
     pub(crate) fn registry<'r>(&self, answers: &'r Answers) -> Flow<Option<&'r Registry>> {
-        if !self.index.settings.has_registry {
+        if !self.index.settings().has_registry {
             return Ok(None);
         }
         answers.registry(self.account, RegistryStage::Cached, RegistryRequest::default()).map(Some)
@@ -40,7 +40,7 @@ impl<'a> ZoneHosts<'a> {
 
     /// Returns the owner that each host may be taken from.
     pub(crate) fn take_from_by_host(&self) -> BTreeMap<&'a str, String> {
-        if !self.index.settings.has_registry {
+        if !self.index.settings().has_registry {
             return BTreeMap::new();
         }
         let hosts = self.desired.named_by.keys();
@@ -56,14 +56,8 @@ impl<'a> ZoneHosts<'a> {
     }
 
     fn may_use_account(&self, namespace: &str) -> bool {
-        let labels = self
-            .index
-            .watched
-            .topology
-            .namespaces
-            .get(namespace)
-            .cloned()
-            .map_or(Lookup::Missing, Lookup::Found);
+        let labels =
+            self.index.topology().namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
         let lists_namespace = |id: &MemberId| {
             let account = self.resources.get(id.kind, &id.key);
             account.found().is_some_and(|account| access::lists(account, namespace, &labels))
@@ -108,7 +102,7 @@ impl<'a> ZoneHosts<'a> {
         entries.extend(notes.iter().copied().map(note));
         entries.extend((self.marks)(registry).into_iter().map(note));
         // After a start, some tunnels are known before others. The plans say nothing about the hosts of the rest.
-        if self.index.memory.served.values().any(|served| self.is_unplanned(served)) {
+        if self.index.memory().served.values().any(|served| self.is_unplanned(served)) {
             let planned_hosts = BTreeSet::from_iter(entries.iter().map(|entry| entry.object));
             let planned_tunnels =
                 BTreeSet::from_iter(self.tunnels.iter().map(|tunnel| registry.name(&tunnel.id)));

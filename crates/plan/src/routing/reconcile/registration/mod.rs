@@ -22,16 +22,16 @@ impl Index {
     /// Returns the [`Holdings::routes`](crate::registry::Holdings::routes) of an account.
     #[must_use]
     pub fn route_holders(&self, registry: &Registry) -> Option<BTreeSet<u64>> {
-        if self.watched.leads.is_none() || !self.is_synced() {
+        if !self.has_listed_tunnels() || !self.is_synced() {
             return None;
         }
         let mut holders = BTreeSet::new();
-        for served in self.memory.served.values().filter(|served| !served.was_never_ours()) {
+        for served in self.memory().served.values().filter(|served| !served.was_never_ours()) {
             if *served.account.as_ref()? != registry.account {
                 continue;
             }
             holders.insert(registry.routes_holder(&served.tunnel.as_ref()?.id));
-            for info in &self.memory.zones.get(&registry.account)?.zones {
+            for info in &self.memory().zones.get(&registry.account)?.zones {
                 holders.insert(registry.routes_holder(&info.zone.id));
             }
         }
@@ -41,7 +41,7 @@ impl Index {
     /// Counts the hosts of routes that this cluster serves although a peer with a higher priority holds them.
     #[must_use]
     pub fn hosts_on_standby(&self) -> usize {
-        self.memory.records.values().map(|zone| zone.on_standby).sum()
+        self.memory().records.values().map(|zone| zone.on_standby).sum()
     }
 
     /// Queues the rules and records that may have been kept for another cluster, or because the registry was unreadable.
@@ -62,7 +62,7 @@ impl Index {
         wakes: &mut Wakes,
     ) {
         let mut changed = BTreeSet::new();
-        for (source, served) in &mut self.memory.served {
+        for (source, served) in &mut self.memory_mut().served {
             let (Some(tunnel), rules) = (&served.tunnel, &mut served.rules) else { continue };
             let mut has_work = false;
             for host in hosts {
@@ -81,7 +81,7 @@ impl Index {
 
     /// Returns why rules of these hosts have not been removed.
     pub(super) fn left_rules(&self, hosts: &BTreeSet<&str>) -> Option<&KeptBecause> {
-        let mut all = self.memory.served.values().filter_map(|served| served.rules.left.as_ref());
+        let mut all = self.memory().served.values().filter_map(|served| served.rules.left.as_ref());
         let left = all.find(|left| hosts.iter().any(|host| left.hosts.contains(*host)))?;
         Some(&left.why)
     }

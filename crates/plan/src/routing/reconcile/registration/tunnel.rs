@@ -41,7 +41,7 @@ impl<'a> TunnelRegistry<'a> {
         answers: &'a Answers,
         cx: &UnitContext<'_>,
     ) -> Flow<Option<Self>> {
-        if !cx.index.settings.has_registry {
+        if !cx.index.settings().has_registry {
             return Ok(None);
         }
         let Some(account) = cx.index.of(source).and_then(|served| served.account.as_ref()) else {
@@ -113,7 +113,7 @@ impl<'a> TunnelRegistry<'a> {
     /// alone cannot tell a forgotten cluster from one without an owner ID.
     fn watch_other_users(&self, cx: &mut UnitContext<'_>) -> bool {
         let registry = self.registry;
-        let Some(served) = cx.index.memory.served.get_mut(&self.source) else { return false };
+        let Some(served) = cx.index.memory_mut().served.get_mut(&self.source) else { return false };
         if registry.read_error().is_some() || registry.loss().is_some() {
             return false;
         }

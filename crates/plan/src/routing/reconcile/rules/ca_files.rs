@@ -25,7 +25,7 @@ impl Rules {
         if cx.index.is_preview() {
             return Ok(());
         }
-        let files = self.ca_problems(&cx.index.settings.config, seen)?;
+        let files = self.ca_problems(&cx.index.settings().config, seen)?;
         if files.0.keys().any(|file| files.is_missing(file)) {
             // No watch reports that the key has been added.
             self.next = NextCheck::After(POLL_INTERVAL_MIN, Class::Drift);

@@ -32,12 +32,12 @@ impl Rules {
             unknown,
             &self.exposed,
             &self.tunnel.id,
-            &index.settings.config.cluster_domain,
+            &index.settings().config.cluster_domain,
         );
         for (at, rule) in self.live_rules().iter().enumerate() {
             let file = rule["originRequest"]["caPool"].as_str().filter(|file| !file.is_empty());
             let lacks_file =
-                file.zip(index.settings.config.connector.as_ref()).is_some_and(|(file, connector)| {
+                file.zip(index.settings().config.connector.as_ref()).is_some_and(|(file, connector)| {
                     !connector.may_have_file(file)
                         || index.of(&self.source).is_some_and(|tunnel| tunnel.rules.ca_files.is_missing(file))
                 });
@@ -81,7 +81,7 @@ impl Rules {
             self.login_marks = LoginMarks::take_from(rules);
         }
         self.version = answer["version"].as_i64().unwrap_or_default();
-        if let Some(predicted) = &mut cx.index.memory.predicted {
+        if let Some(predicted) = &mut cx.index.memory_mut().predicted {
             let copy =
                 || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
             predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
@@ -117,7 +117,7 @@ impl Rules {
     /// Ends the reconcile of a deleted tunnel. It has no rules, so routes that are being deleted need not wait.
     fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         self.next = NextCheck::Resync;
-        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.settings.config.cluster_domain);
+        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.settings().config.cluster_domain);
         let ended = self.in_sync(nothing, seen, cx);
         cx.effects.served_paths = None;
         cx.index.wake_every_route(cx.wakes);

@@ -188,7 +188,9 @@ impl Rules {
             return end(NextCheck::Forget);
         };
         let view = cx.index.store_holders(view, cx.wakes);
-        let Some(served) = cx.index.memory.served.get_mut(&source) else { return end(NextCheck::Forget) };
+        let Some(served) = cx.index.memory_mut().served.get_mut(&source) else {
+            return end(NextCheck::Forget);
+        };
         let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
         served.may_hold = !served.rules.awaited.is_empty()
             || served.rules.keeps_for_balancers
@@ -222,7 +224,7 @@ impl Rules {
 
     /// The tunnel's state in the index, or `None` if the source has switched to another tunnel in the meantime.
     fn last<'k>(&self, index: &'k mut Index) -> Option<&'k mut LastRulesSync> {
-        let served = index.memory.served.get_mut(&self.source)?;
+        let served = index.memory_mut().served.get_mut(&self.source)?;
         (served.tunnel.as_ref() == Some(&self.tunnel)).then_some(&mut served.rules)
     }
 
@@ -254,7 +256,7 @@ impl Rules {
     /// Notices another writer unless the tunnel `is_shared` with a peer, and finds the rules to retain for handovers. A preview
     /// retains none.
     fn compare_with_last(&mut self, is_shared: bool, seen: &Answers, cx: &mut UnitContext<'_>) {
-        let is_own_write = cx.index.memory.unanswered.contains_key(&seen.member);
+        let is_own_write = cx.index.memory().unanswered.contains_key(&seen.member);
         if !cx.index.is_preview()
             && let Some(last) = self.last(cx.index)
         {
@@ -293,7 +295,7 @@ impl Rules {
                 &self.exposed,
                 &self.keepable_rules(cx.index),
                 &self.staying,
-                &cx.index.settings.config.cluster_domain,
+                &cx.index.settings().config.cluster_domain,
             ),
         };
         let is_new = |one: &Arc<Exposed>| one.standing == RouteState::Held(HoldReason::MissingFinalizer);
@@ -320,7 +322,7 @@ impl Rules {
         }
         let unwatched = unwatched(self.live_rules(), &served, &self.view, cx.index);
         let new = unwatched.iter().filter(|one| {
-            !last.held.contains(&one.route.key) && !cx.index.watched.topology.scope.namespaces.is_empty()
+            !last.held.contains(&one.route.key) && !cx.index.topology().scope.namespaces.is_empty()
         });
         cx.effects.warnings.extend(new.map(|one| warning(one)));
         self.exposed.extend(unwatched);
@@ -332,7 +334,7 @@ impl Rules {
         let (removed, changed) = match change(&self.config(), &assembled.rules) {
             Change::Put { removed, changed } => (removed, changed),
             // cloudflared that starts without a configuration may never load a later one.
-            Change::Nothing if self.live.is_none() && cx.index.settings.config.connector.is_some() => {
+            Change::Nothing if self.live.is_none() && cx.index.settings().config.connector.is_some() => {
                 (Vec::new(), 0..1)
             }
             Change::Nothing if self.login_marks.differ(&assembled.rules) => (Vec::new(), 0..1),
@@ -349,7 +351,7 @@ impl Rules {
                 ))
             },
         )?;
-        if !removed.is_empty() && cx.index.settings.is_partial {
+        if !removed.is_empty() && cx.index.settings().is_partial {
             // The rules may belong to routes that are not in the index.
             return self.in_sync(assembled, seen, cx);
         }
@@ -364,7 +366,7 @@ impl Rules {
 
     /// Proposes the next shorter list after Cloudflare rejected one as invalid.
     fn fall_back(&mut self, error: ReconcileError, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let domain = &cx.index.settings.config.cluster_domain;
+        let domain = &cx.index.settings().config.cluster_domain;
         if matches!(self.fallback, Fallback::WithoutHandovers) {
             self.fallback = Fallback::WithoutSuspects;
             let least = cx.index.required_rules(&self.view, &self.source, &self.staying);
@@ -466,7 +468,7 @@ impl Rules {
         cx.effects.warnings.extend(kept);
         let UnitContext { index, wakes, .. } = cx;
         // If a delayed removal was cancelled and is later planned again, its delay starts over.
-        index.memory.pending_removals.delay(&seen.member, None, cx.now);
+        index.memory_mut().pending_removals.delay(&seen.member, None, cx.now);
         index.compare_desired(&self.view, wakes);
         index.wake_routes(news, wakes);
         index.wake_handed_over(wakes);

@@ -48,7 +48,7 @@ impl Rules {
         seen: &Answers,
         cx: &mut UnitContext<'_>,
     ) -> Flow<Assembled> {
-        let (mut live, domain) = (self.keepable_rules(cx.index), &cx.index.settings.config.cluster_domain);
+        let (mut live, domain) = (self.keepable_rules(cx.index), &cx.index.settings().config.cluster_domain);
         let leaving =
             cx.index.of(&self.source).map(|served| served.rules.leaving.clone()).unwrap_or_default();
         close(&mut live, &leaving);
@@ -222,7 +222,7 @@ impl Rules {
         assembled.notices.extend(notices.iter().cloned());
         sharing.apply(&mut assembled.rules, self.live_rules());
         if let Some(predicted) =
-            cx.index.memory.predicted.as_mut().filter(|_| self.others.has_peers || left.is_some())
+            cx.index.memory_mut().predicted.as_mut().filter(|_| self.others.has_peers || left.is_some())
         {
             let kept_for = match left {
                 Some(LeftRules { why: KeptBecause::OtherCluster { name, .. }, .. }) => Some(name.clone()),
@@ -245,7 +245,7 @@ impl Rules {
             // A zone that is due may be judging its first host right now, by the rules before this write.
             if cx
                 .index
-                .memory
+                .memory()
                 .records
                 .values()
                 .any(|zone| !zone.connections.is_empty() || zone.due_for.is_some())

@@ -22,7 +22,7 @@ impl Rules {
         seen: &Answers,
         UnitContext { index, wakes, resources, now, .. }: &mut UnitContext<'_>,
     ) -> Flow<()> {
-        let mode = index.settings.config.host_ownership;
+        let mode = index.settings().config.host_ownership;
         if mode == HostOwnership::Shared {
             return Ok(());
         }
@@ -43,7 +43,7 @@ impl Rules {
         }
         // A restart must not give a route the host that it was refused before.
         let left = index
-            .memory
+            .memory()
             .first_reconcile
             .map_or(PUBLISHERS_WAIT, |first| (first + PUBLISHERS_WAIT).saturating_sub(*now));
         if !left.is_zero() && index.awaits_publishers(&self.view, *resources) {
@@ -56,12 +56,12 @@ impl Rules {
     fn attribute_first_rules(&self, index: &mut Index) {
         let view = index.view_without_host_ownership().unwrap_or_default();
         let all = view.exposed.iter().map(|routed| &*routed.exposed);
-        let (live, domain) = (self.live_rules(), &index.settings.config.cluster_domain);
+        let (live, domain) = (self.live_rules(), &index.settings().config.cluster_domain);
         let mut served = host_ownership::served_by_rules(live, all.clone(), domain);
         let mut paths = BTreeSet::new();
-        if index.settings.config.host_ownership == HostOwnership::Routes {
+        if index.settings().config.host_ownership == HostOwnership::Routes {
             paths = live_paths::of_live_rules(live, all, domain);
-        } else if index.settings.has_registry {
+        } else if index.settings().has_registry {
             served.extend(host_ownership::reserved(live, domain));
         }
         if let Some(last) = self.last(index) {
@@ -84,13 +84,14 @@ impl Rules {
     pub(super) fn served_hosts(&self, index: &Index) -> Option<Served> {
         let left = self.others.left.as_ref();
         let own = self.exposed.len() - usize::from(left.is_some());
-        let mode = index.settings.config.host_ownership;
+        let mode = index.settings().config.host_ownership;
         if mode == HostOwnership::Shared {
             return None;
         }
         let mut served = host_ownership::served_by(&self.exposed[..own]);
         if mode == HostOwnership::Namespace {
-            let reserved = host_ownership::reserved(self.live_rules(), &index.settings.config.cluster_domain);
+            let reserved =
+                host_ownership::reserved(self.live_rules(), &index.settings().config.cluster_domain);
             served.extend(reserved.filter(|(host, _)| left.is_some_and(|left| left.hosts.contains(host))));
         }
         Some(served)
