@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use kinds::Key;
 use kinds::names::routing::{RECORD_KIND, TUNNEL_KIND};
+use plan::Lookup;
 use plan::dns::list_publishers;
 use plan::model::former_holders::{FormerHolders, HostRequest, Leaving};
 use plan::model::policy::{Deletion, is_retained};
@@ -21,7 +22,9 @@ use crate::limits::LEFT_BEHIND_MAX;
 impl State {
     /// Tells the members that create or wait for a record about the other writers. In a dry run, no deletion waits.
     pub(crate) fn add_former_holders(&self, snapshot: &mut Snapshot, is_dry_run: bool) {
-        let is_record = |member: &Member| member.kind.name == RECORD_KIND;
+        // A record without a zone is a unit of its own, and can neither create nor offer anything.
+        let is_record =
+            |member: &Member| member.kind.name == RECORD_KIND && member.account != Lookup::Missing;
         let needs_holders = |member: &Member| match member.object.is_deleting() {
             true => member.kind.ignores_left_records,
             false => is_record(member) && member.object.ready() != Some("True"),

@@ -332,7 +332,7 @@ impl Member {
     }
 
     /// Returns the ID of the member's Cloudflare object, including one that it has only just observed.
-    pub(crate) fn external_id(&self) -> Option<&str> {
+    pub fn external_id(&self) -> Option<&str> {
         self.progress.observed.as_deref().or_else(|| self.kind.external_id(&self.object))
     }
 

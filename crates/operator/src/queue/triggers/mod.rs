@@ -103,8 +103,10 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
             // Enqueue siblings that may want the released Cloudflare object, and a parent whose deletion was waiting
             // for this child. Other parents are skipped, so that deleting thousands of children does not reconcile
             // them.
-            for beside in peers(cache, &parent).chain([parent.clone()]) {
-                woken.extend(cache.unready_children(beside.kind, &beside.key).cloned());
+            if seen.claim.is_some() || cache.is_ready(&parent) {
+                for beside in peers(cache, &parent).chain([parent.clone()]) {
+                    woken.extend(cache.unready_children(beside.kind, &beside.key).cloned());
+                }
             }
             woken.extend(cache.is_going(&parent).then_some(parent));
         }

@@ -273,7 +273,10 @@ impl<'c> CacheView<'c> {
     /// Finds the successors of the members that are being deleted, and the other resources that ask for their objects.
     pub(super) fn fill_successors(&mut self, members: &mut BTreeMap<MemberId, Member>) {
         let (cache, mut successors) = (self.cache, Successors::default());
-        let may_have_one = |member: &Member| member.object.is_deleting() && member.kind.parent().is_some();
+        let may_have_one = |member: &Member| {
+            let has_nothing = member.account == Lookup::Missing && member.external_id().is_none();
+            member.object.is_deleting() && member.kind.parent().is_some() && !has_nothing
+        };
         let deleted = || members.values().filter(|member| may_have_one(member));
         let Some(kind) = deleted().next().map(|member| member.kind) else { return };
         let free = cache.unclaiming(kind.name);

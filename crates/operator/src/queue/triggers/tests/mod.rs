@@ -116,8 +116,17 @@ fn our_own_write_wakes_nobody_when_nobody_sees_it() {
 #[test]
 fn a_child_that_goes_wakes_those_that_may_want_what_it_had() {
     let mut tree = Tree::new();
+    tree.change(&zone(), &ready(), true);
+    tree.woken();
     tree.delete(&member("DNSRecord", "default", "a"));
-    assert_eq!(tree.woken(), ["DNSRecord default/b: b"], "a parent that stays has nothing to look at");
+    assert_eq!(tree.woken(), ["DNSRecord of 0123: b"], "a parent that stays has nothing to look at");
+}
+
+#[test]
+fn a_child_that_had_nothing_below_an_unready_parent_wakes_nobody() {
+    let mut tree = Tree::new();
+    tree.delete(&member("DNSRecord", "default", "a"));
+    assert!(tree.woken().is_empty());
 }
 
 #[test]
@@ -135,7 +144,7 @@ fn a_child_that_goes_wakes_a_parent_whose_deletion_waited_for_it() {
     tree.change(&zone(), &json!({"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}), false);
     tree.woken();
     tree.delete(&member("DNSRecord", "default", "a"));
-    assert_eq!(tree.woken(), ["DNSRecord default/b: b", "Zone default/z: z"]);
+    assert_eq!(tree.woken(), ["Zone default/z: z"]);
 }
 
 #[test]
