@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use kinds::Resource;
 use kinds::names::TAKE_FROM;
 
+use super::Role;
 use super::entry::{self, Entry};
 use super::record::{Header, Record};
 
@@ -60,6 +61,8 @@ pub struct Cluster {
     pub header: Option<Header>,
     /// What it holds.
     pub entries: BTreeSet<Entry>,
+    /// The [`Entry::resource`] of each resource that has adopted an object.
+    pub(super) adopters: BTreeSet<(u64, u32)>,
     pub(super) records: Vec<Record>,
 }
 
@@ -67,14 +70,16 @@ impl Cluster {
     /// The newest record has the current owner and name.
     pub(super) fn from_records(id: &str, records: Vec<Record>) -> Self {
         let contents = || records.iter().filter_map(|record| record.content.as_ref().ok());
-        let entries = contents().flat_map(|content| &content.entries).copied().collect();
+        let entries = BTreeSet::from_iter(contents().flat_map(|content| &content.entries).copied());
+        let adopters =
+            entries.iter().filter(|entry| entry.role == Role::Adopted).map(Entry::resource).collect();
         let (owner, name, alive) = match contents().max_by_key(|content| content.alive) {
             Some(newest) => (newest.owner.clone(), newest.cluster.clone(), newest.alive),
             None => (String::new(), id.to_owned(), Timestamp::default()),
         };
         // After a rollback, the first record may still have fields that the older release no longer keeps up to date.
         let header = contents().filter(|content| content.alive == alive).find_map(|content| content.header);
-        Self { id: id.to_owned(), owner, name, alive, header, entries, records }
+        Self { id: id.to_owned(), owner, name, alive, header, entries, adopters, records }
     }
 
     /// Its `--cluster-priority`.

@@ -295,6 +295,11 @@ impl Registry {
         })
     }
 
+    /// Returns true if any cluster lists an object that the resource of `own` has adopted.
+    pub(crate) fn has_adopted(&self, own: &Entry) -> bool {
+        self.clusters.iter().any(|cluster| cluster.adopters.contains(&own.resource()))
+    }
+
     /// Returns true if another resource held the object of `own` in a cluster of this owner, and has yet to reclaim it here.
     pub(crate) fn awaits_reclaim(&self, own: &Entry) -> bool {
         let entries = self.held_by_this_owner(own.object).filter(|(_, entry)| entry.manages());

@@ -24,10 +24,16 @@ fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
                 .is_some_and(|held| held.has_same_name && !held.is_created)
             && applied_list::may_take(member, rule)
     };
+    // This saves hashing every rule for every member after every write.
+    let has_adopted = || {
+        let registry = member.registry.as_deref();
+        registry
+            .is_some_and(|registry| registry.has_adopted(&registry.entry(member.kind, &member.object.key())))
+    };
     policy::adopted_rules(&member.object)
         .chain(asked)
         .find_map(|id| rules.iter().find(|rule| rule["id"] == id && applied_list::may_take(member, rule)))
-        .or_else(|| rules.iter().find(was_adopted).filter(|_| may_adopt()))
+        .or_else(|| if has_adopted() && may_adopt() { rules.iter().find(was_adopted) } else { None })
 }
 
 /// Gives each of these members, which have no rule with their own ref, the rule that it names, and records the owners in
