@@ -42,8 +42,8 @@ const ALIASES_NAMED_MAX: usize = 3;
 fn aliases(tunnel: &Resource, list: &mut Lister<'_>) -> Opened {
     let Some(id) = KIND.external_id(tunnel) else { return Opened::default() };
     let (target, mut hosts) = (domain_name::canonical(&format!("{id}.{TUNNEL_DOMAIN}")), Vec::new());
-    for zone in list("Zone", None) {
-        for record in list(RECORD_KIND, zone["id"].as_str()) {
+    for zone in list("Zone", None, &[]) {
+        for record in list(RECORD_KIND, zone["id"].as_str(), &[id]) {
             if record["type"] == "CNAME" && domain_name::canonical(text(&record, "content")) == target {
                 hosts.push(text(&record, "name").to_owned());
             }

@@ -63,7 +63,10 @@ pub struct Reach {
 
 /// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account. For the Workers, a
 /// "parent" is one of them, and the list has its switches for `workers.dev`.
-pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
+///
+/// The last argument has the names or IDs that the caller looks for. If there are any, the list may leave out the objects, and the
+/// rules of a tunnel, that have none of them and no wildcard. Each of many deletions then need not parse every object.
+pub type Lister<'l> = dyn FnMut(&str, Option<&str>, &[&str]) -> Vec<Value> + 'l;
 
 /// What a deletion or an update would leave open to anyone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

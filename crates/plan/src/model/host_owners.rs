@@ -15,7 +15,7 @@ pub trait RouteHosts: Debug + Send + Sync {
     fn rules(&self, host: &str) -> Vec<Vec<serde_json::Value>>;
 
     /// Returns the rules that routes ask of the tunnel with this ID, or `None` if it is not one of theirs.
-    fn rules_of_tunnel(&self, id: &str) -> Option<Vec<serde_json::Value>>;
+    fn rules_of_tunnel(&self, id: &str) -> Option<&[serde_json::Value]>;
 
     /// Whether a route would be open without the application of a login, and has not said that it is public.
     fn relies_on(&self, application: &Key) -> bool;

@@ -37,7 +37,9 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
         return Opened::default();
     }
     let is_own = |listed: &Value| KIND.id_of(listed) == KIND.external_id(application);
-    let (own, mut others): (Vec<_>, Vec<_>) = list(KIND.name, None).into_iter().partition(is_own);
+    let hosts = former.iter().map(|uri| split(uri).0);
+    let names = Vec::from_iter(hosts.chain(KIND.external_id(application)));
+    let (own, mut others): (Vec<_>, Vec<_>) = list(KIND.name, None, &names).into_iter().partition(is_own);
     // Its addresses are public already.
     if own.iter().any(is_wide_open) {
         return Opened::default();
@@ -53,7 +55,7 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
         }
         lost.push(pattern.to_owned());
         open.extend(served_outside_zones(pattern, list));
-        let mut zones = list("Zone", None);
+        let mut zones = list("Zone", None, &[]);
         zones.retain(|zone| is_below(pattern, &canonical(text(zone, "name"))));
         if zones.is_empty() && !CLOUDFLARE_DOMAINS.iter().any(|domain| is_below(pattern, domain)) {
             unseen.insert(pattern.to_owned());
@@ -81,7 +83,7 @@ impl Address<'_> {
         workers: &mut BTreeSet<String>,
     ) -> Vec<String> {
         let pattern = self.pattern;
-        let mut records = list(RECORD_KIND, zone["id"].as_str());
+        let mut records = list(RECORD_KIND, zone["id"].as_str(), &[pattern]);
         records.retain(|record| overlaps(pattern, text(record, "name")));
         let own = Vec::from_iter(records.iter().filter(|record| record["name"] == pattern));
         // A wildcard record applies only to a name without records of its own. For a deletion, the record and the rules of
@@ -92,7 +94,7 @@ impl Address<'_> {
         for record in records.iter().filter(|record| record["proxied"] == true) {
             let (name, tunnel) = (text(record, "name"), tunnel_id(record));
             if name == pattern || !name.starts_with('*') {
-                if !stays_closed(tunnel, list, |rules| self.is_closed(rules, name)) {
+                if !stays_closed(tunnel, name, list, |rules| self.is_closed(rules, name)) {
                     open.push(format!("the DNS record of {name}"));
                 }
                 workers.extend(self.open_workers(name, zone, list));
@@ -106,7 +108,7 @@ impl Address<'_> {
                 let staying = rules.iter().filter(|rule| !self.is_deleted || rule["hostname"] != pattern);
                 (!own.is_empty() || self.is_closed(rules, pattern)) && self.is_closed(staying, pattern)
             };
-            if !stays_closed(tunnel, list, is_closed) {
+            if !stays_closed(tunnel, pattern, list, is_closed) {
                 open.push(format!("{pattern} (through the DNS record of {name})"));
             }
         }
@@ -116,7 +118,7 @@ impl Address<'_> {
     /// Names the Worker routes that answer at the address on this host. Their requests never reach cloudflared's check.
     fn open_workers(&self, host: &str, zone: &Value, list: &mut Lister<'_>) -> Vec<String> {
         let mut open = Vec::new();
-        for route in list(WORKER_ROUTE_KIND, zone["id"].as_str()) {
+        for route in list(WORKER_ROUTE_KIND, zone["id"].as_str(), &[]) {
             let [_, route_host, route_path] = worker_route::parts(text(&route, "pattern"));
             let start = route_path.trim_end_matches('*');
             let own_start = self.path.trim_end_matches(['*', '/']);
@@ -133,16 +135,18 @@ impl Address<'_> {
     /// Names the load balancers of a zone that have an origin which would serve the address without a token.
     fn open_balancers(&self, zone: &Value, list: &mut Lister<'_>) -> Vec<String> {
         let mut open = Vec::new();
-        for balancer in list(BALANCER_KIND, zone["id"].as_str()) {
+        for balancer in list(BALANCER_KIND, zone["id"].as_str(), &[]) {
             let name = text(&balancer, "name");
             if balancer["proxied"] != true || !overlaps(self.pattern, name) {
                 continue;
             }
             let (pools, host) =
-                (list(POOL_KIND, None), if name.starts_with('*') { self.pattern } else { name });
+                (list(POOL_KIND, None, &[]), if name.starts_with('*') { self.pattern } else { name });
             let is_checked = |origin: &Value| {
                 let asked = host_of(origin).unwrap_or_else(|| host.to_owned());
-                stays_closed(tunnel_of(origin).as_deref(), list, |rules| self.is_closed(rules, &asked))
+                stays_closed(tunnel_of(origin).as_deref(), &asked, list, |rules| {
+                    self.is_closed(rules, &asked)
+                })
             };
             let is_known = balancer["enabled"] == false || !pools.is_empty();
             if !(is_known && pools_of(&balancer, &pools).flat_map(active).all(is_checked)) {
@@ -195,9 +199,14 @@ fn tunnel_id(record: &Value) -> Option<&str> {
     text(record, "content").strip_suffix(TUNNEL_DOMAIN).map(|id| id.trim_end_matches('.'))
 }
 
-/// Whether requests go to a tunnel, and both its rules and those that it is about to get pass this test.
-fn stays_closed(tunnel: Option<&str>, list: &mut Lister<'_>, test: impl Fn(&[Value]) -> bool) -> bool {
-    let configurations = tunnel.map(|id| list(CONFIGURATION_KIND, Some(id))).unwrap_or_default();
+/// Whether requests go to a tunnel, and both its rules for the host and those that it is about to get pass this test.
+fn stays_closed(
+    tunnel: Option<&str>,
+    host: &str,
+    list: &mut Lister<'_>,
+    test: impl Fn(&[Value]) -> bool,
+) -> bool {
+    let configurations = tunnel.map(|id| list(CONFIGURATION_KIND, Some(id), &[host])).unwrap_or_default();
     !configurations.is_empty()
         && configurations.iter().all(|configuration| test(items(&configuration["config"], "ingress")))
 }
@@ -205,7 +214,7 @@ fn stays_closed(tunnel: Option<&str>, list: &mut Lister<'_>, test: impl Fn(&[Val
 /// Names the Pages project or Worker that has this host below one of Cloudflare's own domains.
 fn served_outside_zones(host: &str, list: &mut Lister<'_>) -> Option<String> {
     let is_served = if is_below(host, "pages.dev") {
-        list("PagesProject", None).iter().any(|it| is_below(host, text(it, "subdomain")))
+        list("PagesProject", None, &[]).iter().any(|it| is_below(host, text(it, "subdomain")))
     } else {
         is_below(host, "workers.dev") && serves_worker(host.split('.').next().unwrap_or_default(), list)
     };
@@ -215,11 +224,12 @@ fn served_outside_zones(host: &str, list: &mut Lister<'_>) -> Option<String> {
 /// Whether a Worker or its previews are turned on at a name that starts with this label. An unread switch counts as on.
 fn serves_worker(label: &str, list: &mut Lister<'_>) -> bool {
     let mut is_served = false;
-    for worker in list(WORKER_KIND, None) {
+    for worker in list(WORKER_KIND, None, &[]) {
         let name = text(&worker, "id");
         for (own, switch) in [(name.to_owned(), "enabled"), (format!("*-{name}"), "previews_enabled")] {
             if matches_pattern(label, &own, '.') {
-                is_served |= list(WORKER_KIND, Some(name)).iter().all(|switches| switches[switch] != false);
+                is_served |=
+                    list(WORKER_KIND, Some(name), &[]).iter().all(|switches| switches[switch] != false);
             }
         }
     }

@@ -75,8 +75,10 @@ fn follow_up(field: Option<&str>, project: &Value) -> Option<&'static str> {
 /// Anyone can create a project with the name of a deleted one, and so gets the hosts that point at it.
 fn opens(project: &Resource, list: &mut Lister<'_>) -> Opened {
     let Some(name) = project.status_str("/cloudflareMetadata/subdomain") else { return Opened::default() };
-    let records =
-        list("Zone", None).iter().flat_map(|zone| list("DNSRecord", zone["id"].as_str())).collect::<Vec<_>>();
+    let records = list("Zone", None, &[])
+        .iter()
+        .flat_map(|zone| list("DNSRecord", zone["id"].as_str(), &[name]))
+        .collect::<Vec<_>>();
     let points_there = |it: &&Value| {
         it["type"] == "CNAME" && domain_name::is_below(&domain_name::canonical(text(it, "content")), name)
     };

@@ -19,7 +19,7 @@ impl RouteHosts for OfIndex {
         self.0.of(host)
     }
 
-    fn rules_of_tunnel(&self, id: &str) -> Option<Vec<Value>> {
+    fn rules_of_tunnel(&self, id: &str) -> Option<&[Value]> {
         self.0.of_tunnel(id)
     }
 

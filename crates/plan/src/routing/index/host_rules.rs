@@ -2,7 +2,7 @@
 //! login checks that they stay closed.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use kinds::Key;
 use serde_json::{Value, json};
@@ -21,8 +21,9 @@ pub struct HostRules {
     /// The applications of logins that a route relies on without asking for them.
     relied_on: BTreeSet<Key>,
     named_hosts: Arc<BTreeSet<String>>,
-    /// The tunnels whose rules kflare writes, or may write, by ID. After a start, the default tunnel has none yet.
-    tunnels: BTreeMap<Option<String>, TunnelSource>,
+    /// The tunnels whose rules kflare writes, or may write, by ID. After a start, the default tunnel has none yet. Each has its
+    /// rules once a deletion has asked for them.
+    tunnels: BTreeMap<Option<String>, (TunnelSource, OnceLock<Vec<Value>>)>,
 }
 
 impl Index {
@@ -33,7 +34,7 @@ impl Index {
         for (source, served) in self.memory.served.iter().filter(|(_, served)| !served.was_never_ours()) {
             let id = served.tunnel.as_ref().map(|tunnel| tunnel.id.clone());
             if id.is_some() || *source == TunnelSource::Default {
-                tunnels.insert(id, source.clone());
+                tunnels.insert(id, (source.clone(), OnceLock::new()));
             }
         }
         let view = self.view()?;
@@ -61,9 +62,9 @@ impl HostRules {
 
     /// Returns the rules of the tunnel with this ID, if kflare may write them.
     #[must_use]
-    pub fn of_tunnel(&self, id: &str) -> Option<Vec<Value>> {
-        let tunnel = self.tunnels.get(&Some(id.to_owned())).or_else(|| self.tunnels.get(&None))?;
-        Some(self.rules(tunnel))
+    pub fn of_tunnel(&self, id: &str) -> Option<&[Value]> {
+        let (tunnel, rules) = self.tunnels.get(&Some(id.to_owned())).or_else(|| self.tunnels.get(&None))?;
+        Some(rules.get_or_init(|| self.rules(tunnel)))
     }
 
     /// Whether a route would be open without the application of a login, and has not said that it is public.

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::delete::object_to_delete;
 use super::lost::{Losses, Lost, failed_reads, is_refusal, objection};
+use super::mentions::Mentions;
 use super::{left_behind, opening, protected_data};
 use crate::model::request::request;
 use crate::model::secret_content::title_of_other;
@@ -65,8 +66,12 @@ fn find(
     search.losses
 }
 
-impl Search<'_> {
+impl<'s> Search<'s> {
     fn response(&mut self, kind: &Kind, read: Option<(Request, Option<Paging>)>) -> Option<ReadResponse> {
+        self.stored(kind, read).cloned()
+    }
+
+    fn stored(&mut self, kind: &Kind, read: Option<(Request, Option<Paging>)>) -> Option<&'s ReadResponse> {
         let Some(read) = read else {
             self.losses.unread.push((kind.name, unexpected_response()));
             return None;
@@ -76,13 +81,21 @@ impl Search<'_> {
         if response.is_none() && !self.losses.pending.contains(&read) {
             self.losses.pending.push(read);
         }
-        response.cloned()
+        response
     }
 
     fn list(&mut self, list: &ObjectList) -> Vec<Value> {
-        let Some(response) = self.response(list.kind, list.request()) else { return Vec::new() };
-        match list.objects(response) {
-            Ok(objects) if objects.is_empty() => self.probe_permission(list),
+        self.list_mentioning(list, &Mentions::default())
+    }
+
+    fn list_mentioning(&mut self, list: &ObjectList, mentions: &Mentions) -> Vec<Value> {
+        let Some(response) = self.stored(list.kind, list.request()) else { return Vec::new() };
+        let is_hidden = || {
+            list.permission_probe().is_some()
+                && list.objects(response.clone()).is_ok_and(|all| all.is_empty())
+        };
+        match list.objects(mentions.narrow(response)) {
+            Ok(objects) if objects.is_empty() && is_hidden() => self.probe_permission(list),
             Ok(objects) => return objects,
             Err(fault) => self.add_unread(list.kind, fault),
         }
@@ -278,15 +291,23 @@ impl Search<'_> {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
         let Some(opens) = kind.hooks.exposure.opens else { return };
         let known = self.losses.unread.len();
-        let opened = opens(resource, &mut |kind, parent| {
+        let opened = opens(resource, &mut |kind, parent, names| {
             if let (names::routing::WORKER_KIND, Some(worker)) = (kind, parent) {
                 return Vec::from_iter(self.switches(worker));
             }
             let lists =
                 kinds::kind(kind).map(|kind| ObjectList::all(kind, account, parent.unwrap_or(account)));
-            let mut objects = Vec::new();
+            let (mentions, mut objects) = (Mentions::of(names), Vec::new());
             for list in lists.into_iter().flatten() {
-                let (kind, found) = (list.kind, self.list(&list));
+                let (kind, mut found) = (list.kind, self.list_mentioning(&list, &mentions));
+                // The records that show who has left one behind do not mention what it points at.
+                if self.member.kind.ignores_left_records
+                    && found.iter().any(|record| {
+                        record["type"] == "CNAME" && !self.is_written(kinds::json::text(record, "id"))
+                    })
+                {
+                    found = self.list(&list);
+                }
                 let stays = |it: &Value| {
                     kind.traits().is_part_of_parent || !kind.id_of(it).is_some_and(|id| self.is_written(id))
                 };
@@ -294,7 +315,11 @@ impl Search<'_> {
                 objects.extend(left_behind::without(self.state, self.member, (kind, parent), found));
             }
             if kind == names::routing::CONFIGURATION_KIND && !objects.is_empty() {
-                objects.extend(parent.and_then(|tunnel| opening::next_configuration(self.member, tunnel)));
+                objects.extend(
+                    parent
+                        .and_then(|tunnel| opening::next_rules(self.member, tunnel))
+                        .map(|rules| mentions.configuration(rules)),
+                );
             }
             objects
         });

@@ -20,6 +20,7 @@ mod left_behind;
 pub(super) mod listing;
 pub(super) mod losses;
 pub(super) mod lost;
+mod mentions;
 pub(super) mod need;
 mod neighbours;
 mod opening;

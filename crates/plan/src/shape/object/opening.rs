@@ -5,7 +5,7 @@
 
 use kinds::table::Opened;
 use kinds::{Reason, Resource, names};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{losses, update};
 use crate::limits;
@@ -24,11 +24,10 @@ pub(super) fn is_guarded_edit(member: &Member) -> bool {
         && !was_in_sync(member)
 }
 
-/// Returns the configuration that routes ask of a tunnel. A deletion is judged by it as well as by the live one, so that its
+/// Returns the rules that routes ask of a tunnel. A deletion is judged by them as well as by the live ones, so that its
 /// result does not depend on whether a route's edit has been written yet.
-pub(super) fn next_configuration(member: &Member, tunnel: &str) -> Option<Value> {
-    let rules = member.host_owners.routes.found()?.rules_of_tunnel(tunnel)?;
-    Some(json!({ "config": { "ingress": rules } }))
+pub(super) fn next_rules<'m>(member: &'m Member, tunnel: &str) -> Option<&'m [Value]> {
+    member.host_owners.routes.found()?.rules_of_tunnel(tunnel)
 }
 
 /// Returns what a deletion or an edit waits for, given what it would open.
