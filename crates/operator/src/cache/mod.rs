@@ -35,6 +35,10 @@ use self::scope::Scope;
 pub struct ObjectSummary {
     /// A hash of the fields that matter to objects that reference this one.
     pub visible: u64,
+    /// A hash of the part of those that comes from Cloudflare.
+    pub known_object: u64,
+    /// See [`object::shared_spec`].
+    pub shared_spec: Option<u64>,
     /// The external ID that it claims.
     pub claim: Option<Arc<str>>,
     /// The generation for which it is Ready, meaning that the claimed Cloudflare object matches that spec.
@@ -253,6 +257,11 @@ impl Cache {
             Ok(resource) => Lookup::Found(resource),
             Err(error) => Lookup::Unknown(format!("its cached copy cannot be read: {error}")),
         }
+    }
+
+    /// Returns what the triggers know of an object.
+    pub(crate) fn summary(&self, member: &MemberId) -> Option<&ObjectSummary> {
+        Some(&self.stores.get(member.kind)?.rows.get(&member.key)?.seen)
     }
 
     /// Returns the cached resourceVersion of an object.

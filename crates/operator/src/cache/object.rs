@@ -144,6 +144,17 @@ pub fn fingerprint(resource: &Resource) -> u64 {
 #[must_use]
 pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     let Meta { uid, generation, .. } = &resource.metadata;
+    // Observed children go on while their parent has drifted, and all go on after an edit that Cloudflare has ignored.
+    let is_usable = (resource.has_reason(Reason::DriftDetected), has_remark(resource, Remark::NotApplied));
+    let state = (resource.ready(), is_usable, has_lost_fields(resource));
+    // A policy that is misplaced on an account protects the account's resources.
+    let policies = kind.secret.map(|_| plan::protective::on_account(&resource.metadata).count());
+    digest(&(uid, generation, resource.is_deleting(), state, known_object(kind, resource), policies))
+}
+
+/// Hashes what the status says about the Cloudflare object, as far as it matters to the children.
+#[must_use]
+pub fn known_object(kind: &Kind, resource: &Resource) -> u64 {
     // Include the Cloudflare plan from the status. It limits the children's batch size and can be changed in the
     // dashboard.
     let below =
@@ -152,12 +163,14 @@ pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     // Where the name is the ID, only the creation time shows that the object was recreated, without its children.
     let created = kind.status.iter().find(|field| field.wire == kind.identity.created);
     let object = (kind.shown_id(resource), created.and_then(|field| resource.status_str(field.status)));
-    // Observed children go on while their parent has drifted, and all go on after an edit that Cloudflare has ignored.
-    let is_usable = (resource.has_reason(Reason::DriftDetected), has_remark(resource, Remark::NotApplied));
-    let state = (resource.ready(), is_usable, has_lost_fields(resource));
-    // A policy that is misplaced on an account protects the account's resources.
-    let policies = kind.secret.map(|_| plan::protective::on_account(&resource.metadata).count());
-    digest(&(uid, generation, resource.is_deleting(), state, object, bounds, policies))
+    digest(&(object, bounds))
+}
+
+/// Hashes the spec fields that are sent to Cloudflare, for a kind whose resources can share an object.
+#[must_use]
+pub fn shared_spec(kind: &Kind, resource: &Resource) -> Option<u64> {
+    let sent = kind.fields.iter().filter(|field| !field.wire.is_empty());
+    kind.is_shared().then(|| digest(&Vec::from_iter(sent.map(|field| resource.spec.get(field.name)))))
 }
 
 /// Hashes the immutable spec fields of a resource: its name, and its type if it has one.

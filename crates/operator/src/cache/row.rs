@@ -119,6 +119,8 @@ impl Row {
             learned: 0,
             seen: ObjectSummary {
                 visible: object::visible(kind, resource),
+                known_object: object::known_object(kind, resource),
+                shared_spec: object::shared_spec(kind, resource),
                 claim,
                 ready_generation: resource.observed_generation().filter(|_| ready),
                 synced: object::digest(&resource.status[plan::model::snapshot::SYNCED_HASH]),

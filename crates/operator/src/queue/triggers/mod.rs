@@ -87,8 +87,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     if visible(&change.before) != visible(&change.after) {
         below(cache, &change.member, &mut woken);
         woken.extend(hosted_by(cache, change.member.kind));
-        // Other resources for the same Cloudflare object have not seen the change yet, for example a zone's new plan.
-        woken.extend(peers(cache, &change.member));
+        woken.extend(peers(cache, &change.member).filter(|peer| is_affected_peer(cache, peer, change)));
         // A new resource may be the successor of a deleted one, and two edited ones may have to exchange their objects.
         if let Some(after) = change.after.as_ref().filter(|_| change.foreign) {
             woken.extend(cache.blocked_by_cloudflare(change.member.kind, after.wants));
@@ -170,6 +169,24 @@ fn peers(cache: &Cache, member: &MemberId) -> impl Iterator<Item = MemberId> + u
     let claims = cache.claims(member.kind, external).into_values().flatten();
     let this = member.clone();
     claims.map(|claim| claim.member).filter(move |other| *other != this)
+}
+
+/// Whether a change matters to another resource for the same Cloudflare object. Waking them all would make each of many Zones for
+/// one domain read the zone once for every other.
+fn is_affected_peer(cache: &Cache, peer: &MemberId, change: &Change) -> bool {
+    let (Some(after), Some(peer)) = (&change.after, cache.summary(peer)) else { return true };
+    let has_other_spec = peer.shared_spec != after.shared_spec;
+    // It has not seen what the other has, such as a zone's new plan.
+    let is_behind = peer.known_object != after.known_object;
+    if peer.shared_spec.is_none() {
+        true
+    } else if peer.ready_generation.is_some() {
+        is_behind && after.ready_generation.is_some()
+            || has_other_spec && change.foreign && change.before.is_some()
+    } else {
+        // It may wait for the other's spec or deletion.
+        is_behind || has_other_spec || change.foreign
+    }
 }
 
 /// Enqueues the resources that use a changed Secret, and their descendants that are not Ready.

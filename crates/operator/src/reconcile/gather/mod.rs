@@ -98,7 +98,7 @@ pub fn from_caches<'d>(
 ) -> BTreeMap<MemberId, String> {
     let mut unknown = BTreeMap::new();
     let mut known = CacheView::new(cache);
-    let mut claiming = None;
+    let (mut claiming, default_deletion) = (None, snapshot.deletion_default);
     let members = due.into_iter().filter_map(|(id, due)| {
         let kind = kinds::kind(id.kind)?;
         let object = match cache.get(id.kind, &id.key) {
@@ -121,7 +121,7 @@ pub fn from_caches<'d>(
             member.neighbours = known.all(kind);
         }
         member.namesakes = known.namesakes(&member).unwrap_or_default();
-        member.sharers = known.sharers(&member, kind.external_id(&member.object));
+        member.sharers = known.sharers(&member, default_deletion, kind.external_id(&member.object));
         if kind.secret.is_some() {
             let leftovers = cache.leftover_protections().cloned();
             member.secrets.extend(leftovers.map(|key| (key, SecretMetadata::default())));
@@ -219,7 +219,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         let mut known = CacheView::new(cache);
         // Only members that might adopt one of these objects need this. A member being deleted already has its ID.
         for member in snapshot.members.values_mut().filter(|member| !member.object.is_deleting()) {
-            let sharers = known.sharers(member, ids.iter().map(String::as_str));
+            let sharers = known.sharers(member, snapshot.deletion_default, ids.iter().map(String::as_str));
             member.sharers.extend(sharers);
         }
     }

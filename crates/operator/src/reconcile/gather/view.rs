@@ -6,12 +6,14 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
 use plan::decide::teardown;
-use plan::model::{Claim, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes};
+use plan::model::{
+    Claim, Deletion, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes, policy,
+};
 use plan::ownership::successor::Successors;
 use plan::routing::model::zone_kind;
 
 use super::name_claims;
-use crate::cache::Cache;
+use crate::cache::{Cache, object};
 use crate::limits::CHAIN_MAX;
 use crate::limits::SUGGESTIONS_READ_MAX;
 
@@ -293,18 +295,23 @@ impl<'c> CacheView<'c> {
     }
 
     /// Returns the other resources that claim these Cloudflare objects, for kinds where several resources may share one
-    /// object.
+    /// object. Unless the member may delete it, only those whose spec differs from its own can matter.
     pub(super) fn sharers<'i>(
         &mut self,
         member: &Member,
+        default_deletion: Deletion,
         externals: impl IntoIterator<Item = &'i str>,
     ) -> BTreeMap<MemberId, Lookup<Member>> {
-        let (kind, cache) = (member.kind, &self.cache);
+        let (kind, cache) = (member.kind, self.cache);
         if !kind.is_shared() {
             return BTreeMap::new();
         }
         let claims = cache.claims(kind.name, externals).into_values().flatten();
-        let others = claims.filter(|claim| claim.member.key != member.object.key());
+        let may_delete =
+            member.object.is_deleting() && policy::retains_object(member, default_deletion) != Ok(true);
+        let (key, spec) = (member.object.key(), object::shared_spec(kind, &member.object));
+        let differs = |other: &MemberId| cache.summary(other).is_none_or(|other| other.shared_spec != spec);
+        let others = claims.filter(|claim| claim.member.key != key && (may_delete || differs(&claim.member)));
         let sharer = |claim: Claim| {
             let sharer = cache.get(kind.name, &claim.member.key).map(|object| {
                 let mut sharer = Member::new(kind, object, member.class);
