@@ -38,6 +38,9 @@ pub const ADDRESS_CALLS_PER_SECOND: u64 = 80;
 /// accounts for the calls of earlier processes.
 pub const BUDGET_START: u64 = RATE_LIMIT - OWN_LIMIT;
 
+/// The calls that ordinary changes must leave in the budget. An edit of Access then gets these at once, and all of the refill.
+pub const USER_LEAVES: u64 = 5;
+
 /// The calls that retries must leave in the budget, so that a user's edit during an outage is still sent immediately.
 pub const RETRY_LEAVES: u64 = 60;
 

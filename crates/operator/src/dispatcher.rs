@@ -18,8 +18,8 @@ use tokio::time::Instant;
 use tracing::Instrument;
 
 use crate::leader::Lease;
-use crate::limits::PARKED_MAX;
-use crate::queue::{Requeue, Slice, triggers};
+use crate::limits::{PARKED_MAX, URGENT_PLACES};
+use crate::queue::{Requeue, Slice, is_urgent, triggers};
 use crate::reconcile::{self, Context, panicked, registry};
 use crate::routing;
 use crate::state::{Shared, State};
@@ -116,12 +116,20 @@ impl Dispatcher {
         state.queue.advance(now);
         loop {
             let parked = self.context.parked.count().min(PARKED_MAX);
-            if reconciles.len() >= self.concurrency.max(1) + parked {
+            let places = self.concurrency.max(1) + parked;
+            if reconciles.len() >= places + URGENT_PLACES {
                 break;
             }
             let (later, per_kind) =
                 (self.timings.watch_backoff_first, self.concurrency_per_kind.saturating_add(parked));
-            let Some(slice) = next_slice(&mut state, later, per_kind, now) else { break };
+            let Some(slice) = next_slice(
+                &mut state,
+                later,
+                if reconciles.len() < places { Room::PerKind(per_kind) } else { Room::OnlyUrgent },
+                now,
+            ) else {
+                break;
+            };
             if let Some(kind) = limited_kind(&slice.unit) {
                 *state.running.entry(kind).or_default() += 1;
             }
@@ -144,13 +152,24 @@ fn limited_kind(unit: &UnitKey) -> Option<&'static str> {
     }
 }
 
+/// Which units may start.
+#[derive(Clone, Copy)]
+pub(crate) enum Room {
+    /// Urgent ones, and those of a kind of which fewer than this many run.
+    PerKind(usize),
+    OnlyUrgent,
+}
+
 /// Returns the next slice that can run: the caches that it needs are synced, and none of its members is waiting for an
 /// ancestor to be reconciled. A slice whose caches are not synced is requeued after `later`.
-pub(crate) fn next_slice(state: &mut State, later: Duration, per_kind: usize, now: Instant) -> Option<Slice> {
+pub(crate) fn next_slice(state: &mut State, later: Duration, room: Room, now: Instant) -> Option<Slice> {
     loop {
         let running = |kind| state.running.get(kind).copied().unwrap_or_default();
-        let mut slice =
-            state.queue.take_where(|unit| limited_kind(unit).is_none_or(|kind| running(kind) < per_kind))?;
+        let has_room = |unit: &UnitKey| match room {
+            Room::PerKind(limit) => limited_kind(unit).is_none_or(|kind| running(kind) < limit),
+            Room::OnlyUrgent => false,
+        };
+        let mut slice = state.queue.take_where(|class, unit| is_urgent(class, unit) || has_room(unit))?;
         let is_ready = match slice.unit {
             // It keeps its entries for as long as the caches are incomplete.
             UnitKey::Projection { of: Projection::Registry, .. } => true,

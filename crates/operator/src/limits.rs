@@ -180,6 +180,9 @@ pub const MAX_CONCURRENT_EVENT_WRITES: usize = MAX_CONCURRENT_STATUS_PATCHES;
 /// snapshot in memory.
 pub const PARKED_MAX: usize = 64;
 
+/// Reconciles of Access edits that may run beyond the other limits, whose places can all be waiting for request budget.
+pub const URGENT_PLACES: usize = 4;
+
 /// The time for which one task may hold the shared state's lock. After that, the liveness probe fails and the Lease is no
 /// longer renewed. All work waits for that lock, which is normally held for milliseconds. The margin keeps a large cluster
 /// on a throttled CPU from being restarted in a loop.

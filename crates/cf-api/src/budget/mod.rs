@@ -9,14 +9,16 @@ use crate::envelope::RateLimit;
 use crate::limits::{
     BUDGET_CALLS_PER_10S, BUDGET_CAPACITY, BUDGET_START, DRIFT_CALLS_PER_10S, DRIFT_LEAVES, OWN_LIMIT,
     RATE_LIMIT, RATELIMIT_RESET_MAX, REMOTE_DRIFT_LEAVES, REMOTE_RETRY_LEAVES, REMOTE_USER_LEAVES,
-    RETRY_AFTER_DEFAULT, RETRY_AFTER_MAX, RETRY_LEAVES,
+    RETRY_AFTER_DEFAULT, RETRY_AFTER_MAX, RETRY_LEAVES, USER_LEAVES,
 };
 use std::time::Duration;
 
 /// The priority of a call, highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Class {
-    /// An update or deletion that a user requested.
+    /// An edit that may take away a person's access.
+    Urgent,
+    /// Any other change that a user requested.
     User,
     /// A retry after a failure.
     Retry,
@@ -72,7 +74,8 @@ impl Class {
     /// The number of calls that must remain in the local budget after a call of this class.
     fn leaves(self) -> u64 {
         match self {
-            Class::User => 0,
+            Class::Urgent => 0,
+            Class::User => USER_LEAVES,
             Class::Retry => RETRY_LEAVES,
             Class::Drift => DRIFT_LEAVES,
         }
@@ -81,7 +84,7 @@ impl Class {
     /// The number of calls that this class must leave unused of those that Cloudflare reports as remaining.
     fn leaves_remote(self) -> u64 {
         match self {
-            Class::User => REMOTE_USER_LEAVES,
+            Class::Urgent | Class::User => REMOTE_USER_LEAVES,
             Class::Retry => REMOTE_RETRY_LEAVES,
             Class::Drift => REMOTE_DRIFT_LEAVES,
         }
@@ -147,7 +150,7 @@ impl Budget {
         self.spent
     }
 
-    /// The number of [`Class::User`] calls that could be sent now, for metrics. It is 0 while blocked after a 429.
+    /// The number of [`Class::Urgent`] calls that could be sent now, for metrics. It is 0 while blocked after a 429.
     pub fn left(&self, now: Duration) -> u64 {
         let mut later = self.clone();
         later.refill(now);

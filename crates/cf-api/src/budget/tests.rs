@@ -7,7 +7,7 @@ use crate::limits::{
 use std::collections::VecDeque;
 use std::time::Duration;
 
-const CLASSES: [Class; 3] = [Class::User, Class::Retry, Class::Drift];
+const CLASSES: [Class; 4] = [Class::Urgent, Class::User, Class::Retry, Class::Drift];
 
 fn secs(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
@@ -98,7 +98,7 @@ fn greedy(budget: &mut Budget, window: &mut Window, from: Duration) -> u64 {
     let ticks = (0..6_000).map(|tick| from + Duration::from_millis(tick * 100));
     let mut most = 0;
     for now in ticks {
-        while budget.ask(Class::User, now) == Decision::Go {
+        while budget.ask(Class::Urgent, now) == Decision::Go {
             most = most.max(window.add(now));
         }
     }
@@ -114,7 +114,7 @@ fn the_greediest_user_reaches_our_own_limit_and_no_more() {
     let mut starting = Budget::new(Duration::ZERO);
     let mut window = Window::default();
     for _ in 0..BUDGET_START {
-        assert_eq!(starting.ask(Class::User, Duration::ZERO), Decision::Go);
+        assert_eq!(starting.ask(Class::Urgent, Duration::ZERO), Decision::Go);
         window.add(Duration::ZERO);
     }
     starting.answered(said(RATE_LIMIT, 0), Duration::ZERO);
@@ -131,7 +131,7 @@ fn restarts_and_other_programs_keep_within_cloudflares_limit() {
         let mut restarted = false;
         for _ in 0..20_000 {
             now += Duration::from_millis(random.below(200));
-            if budget.ask(Class::User, now) == Decision::Go {
+            if budget.ask(Class::Urgent, now) == Decision::Go {
                 assert!(window.add(now) <= RATE_LIMIT, "seed {seed} at {now:?}");
                 budget.answered(window.header(now), now);
             }
@@ -158,7 +158,7 @@ fn a_restart_without_any_header_keeps_within_cloudflares_limit() {
         if tenth == 3_000 {
             budget = Budget::new(now);
         }
-        while budget.ask(Class::User, now) == Decision::Go {
+        while budget.ask(Class::Urgent, now) == Decision::Go {
             assert!(window.add(now) <= RATE_LIMIT, "at {now:?}");
         }
     }
@@ -169,11 +169,11 @@ fn users_go_first() {
     let mut budget = full();
     assert_eq!(burst(&mut budget, Class::Drift, Duration::ZERO), BUDGET_CAPACITY - DRIFT_LEAVES);
     assert_eq!(burst(&mut budget, Class::Retry, Duration::ZERO), DRIFT_LEAVES - RETRY_LEAVES);
-    assert_eq!(burst(&mut budget, Class::User, Duration::ZERO), RETRY_LEAVES);
-    assert_eq!(burst(&mut budget, Class::User, Duration::ZERO), 0);
+    assert_eq!(burst(&mut budget, Class::Urgent, Duration::ZERO), RETRY_LEAVES);
+    assert_eq!(burst(&mut budget, Class::Urgent, Duration::ZERO), 0);
     // While user calls consume the whole refill, drift checks get nothing.
     for second in 1..600 {
-        burst(&mut budget, Class::User, secs(second));
+        burst(&mut budget, Class::Urgent, secs(second));
         assert_ne!(budget.ask(Class::Drift, secs(second)), Decision::Go);
     }
     assert!(CLASSES.is_sorted());
@@ -183,7 +183,7 @@ fn users_go_first() {
 fn who_waits_is_told_when_it_is_enough() {
     for class in CLASSES {
         let mut budget = full();
-        burst(&mut budget, Class::User, Duration::ZERO);
+        burst(&mut budget, Class::Urgent, Duration::ZERO);
         let Decision::WaitUntil(when) = budget.ask(class, Duration::ZERO) else { panic!("went") };
         assert!(when > Duration::ZERO);
         let early = when - Duration::from_nanos(2);
@@ -211,7 +211,7 @@ fn the_first_header_grants_what_an_earlier_process_left() {
         assert_eq!(start(header), left, "{situation}");
     }
     let mut later = full();
-    burst(&mut later, Class::User, Duration::ZERO);
+    burst(&mut later, Class::Urgent, Duration::ZERO);
     later.answered(said(RATE_LIMIT, 300), Duration::ZERO);
     assert_eq!(later.left(Duration::ZERO), 0, "only the first header grants anything");
 }
@@ -219,7 +219,7 @@ fn the_first_header_grants_what_an_earlier_process_left() {
 #[test]
 fn what_cloudflare_says_remains_counts_until_its_reset() {
     let leaves = [
-        (Class::User, REMOTE_USER_LEAVES),
+        (Class::Urgent, REMOTE_USER_LEAVES),
         (Class::Retry, REMOTE_RETRY_LEAVES),
         (Class::Drift, REMOTE_DRIFT_LEAVES),
     ];
@@ -240,14 +240,14 @@ fn the_lower_of_two_numbers_brings_its_own_reset() {
     let mut budget = full();
     budget.answered(said(6, 5), secs(1));
     budget.answered(said(0, 200), secs(2));
-    assert_eq!(budget.ask(Class::User, secs(10)), Decision::WaitUntil(secs(202)));
+    assert_eq!(budget.ask(Class::Urgent, secs(10)), Decision::WaitUntil(secs(202)));
 }
 
 #[test]
 fn a_reset_beyond_all_bounds_is_not_believed() {
     let mut budget = full();
     budget.answered(Some(RateLimit { remaining: 0, reset: Duration::MAX }), secs(2));
-    assert_eq!(budget.ask(Class::User, secs(10)), Decision::WaitUntil(secs(2) + RATELIMIT_RESET_MAX));
+    assert_eq!(budget.ask(Class::Urgent, secs(10)), Decision::WaitUntil(secs(2) + RATELIMIT_RESET_MAX));
 }
 
 #[test]
@@ -268,7 +268,7 @@ fn a_429_closes_the_gate_for_everybody_and_opens_without_a_storm() {
         }
         assert_eq!(budget.left(secs(12)), 0, "{situation}");
         assert_ne!(budget.ask(Class::Drift, opens), Decision::Go, "{situation}");
-        assert_eq!(burst(&mut budget, Class::User, opens), BUDGET_START, "{situation}");
+        assert_eq!(burst(&mut budget, Class::Urgent, opens), BUDGET_START, "{situation}");
     }
 }
 
@@ -277,16 +277,16 @@ fn a_later_429_never_opens_the_gate_earlier() {
     let mut budget = full();
     budget.too_many(Some(secs(300)), secs(0));
     budget.too_many(Some(secs(5)), secs(1));
-    assert_eq!(budget.ask(Class::User, secs(10)), Decision::WaitUntil(secs(300)));
+    assert_eq!(budget.ask(Class::Urgent, secs(10)), Decision::WaitUntil(secs(300)));
 }
 
 #[test]
 fn time_that_runs_backwards_gains_nothing() {
     let mut budget = full();
-    burst(&mut budget, Class::User, secs(100));
-    assert_ne!(budget.ask(Class::User, secs(50)), Decision::Go);
-    assert_ne!(budget.ask(Class::User, secs(100)), Decision::Go);
-    assert_eq!(budget.ask(Class::User, secs(101)), Decision::Go);
+    burst(&mut budget, Class::Urgent, secs(100));
+    assert_ne!(budget.ask(Class::Urgent, secs(50)), Decision::Go);
+    assert_ne!(budget.ask(Class::Urgent, secs(100)), Decision::Go);
+    assert_eq!(budget.ask(Class::Urgent, secs(101)), Decision::Go);
 }
 
 #[test]
@@ -309,7 +309,7 @@ fn a_configured_limit_bounds_every_window_and_is_mostly_used() {
         let (mut budget, mut now, mut sent) = (Budget::new(secs(0)), secs(0), Vec::new());
         budget.set_limit(limit);
         while now < secs(3_000) {
-            match budget.ask(Class::User, now) {
+            match budget.ask(Class::Urgent, now) {
                 Decision::Go => sent.push(now),
                 Decision::WaitUntil(at) => now = at,
             }
@@ -326,5 +326,5 @@ fn without_a_limit_only_cloudflare_blocks_calls() {
     budget.set_limit(0);
     assert!((0..5_000).all(|_| budget.ask(Class::Drift, secs(0)) == Decision::Go));
     budget.too_many(Some(secs(10)), secs(0));
-    assert_eq!(budget.ask(Class::User, secs(1)), Decision::WaitUntil(secs(10)));
+    assert_eq!(budget.ask(Class::Urgent, secs(1)), Decision::WaitUntil(secs(10)));
 }

@@ -119,6 +119,9 @@ pub enum TransportFailure {
     /// Not sent: the client-side rate limiter would not have allowed the call in time.
     #[error("client-side rate limit for the Cloudflare API reached")]
     BudgetExhausted,
+    /// Not sent: it waited for the rate limit, and an urgent edit waits for the same reconcile.
+    #[error("an urgent edit goes first")]
+    Yielded,
     /// Not sent: this process is no longer the leader, so it must not write.
     #[error("no longer the leader")]
     NotLeader,
@@ -146,6 +149,7 @@ impl TransportFailure {
             | TransportFailure::OutOfTime
             | TransportFailure::BudgetExhausted
             | TransportFailure::NotLeader
+            | TransportFailure::Yielded
             | TransportFailure::Frozen
             | TransportFailure::NoCredentials
             | TransportFailure::Malformed => false,

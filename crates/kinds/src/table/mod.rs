@@ -390,6 +390,12 @@ impl Kind {
         resource.status_str(self.status.iter().find(|field| field.wire == route.modified)?.status)
     }
 
+    /// Whether its objects are part of Access, and so say who may log in.
+    #[must_use]
+    pub fn is_of_access(&self) -> bool {
+        self.routes.collection.contains("/access/")
+    }
+
     /// Whether resources of any kind can reference this one.
     #[must_use]
     pub fn is_referenced(&self) -> bool {

@@ -44,7 +44,7 @@ use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
 use crate::config::Config;
 use crate::credentials::Tokens;
-use crate::dispatcher::next_slice;
+use crate::dispatcher::{Room, next_slice};
 use crate::leader::Lease;
 use crate::limits::PREVIEW_RECONCILES_MAX;
 use crate::queue::{Queue, Requeue, RequeueCause, Slice, triggers};
@@ -309,7 +309,7 @@ impl Run {
             *now = Instant::now().max(*now);
             state.queue.advance(*now);
             while slices.len() < self.concurrency
-                && let Some(mut slice) = next_slice(&mut state, self.later, usize::MAX, *now)
+                && let Some(mut slice) = next_slice(&mut state, self.later, Room::PerKind(usize::MAX), *now)
             {
                 if !self.includes_unit(&slice.unit, &mut state) || !reconciles.is_within_limit(&slice) {
                     let members = slice.members.into_keys();

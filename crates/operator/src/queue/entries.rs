@@ -88,7 +88,7 @@ impl MemberState {
     /// A change in the cluster restarts the back-off of a pending member, because its state is then likely to change.
     pub(super) fn became_due(&mut self, class: Class) {
         self.due += 1;
-        if class == Class::User {
+        if class <= Class::User {
             (self.pending_since, self.refusals) = (None, 0);
         }
     }

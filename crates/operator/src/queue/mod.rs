@@ -10,12 +10,14 @@
 //! - Members that become due while their unit is running cause exactly one more reconcile.
 //! - Ready units run in order of budget class, then first in, first out. A timer never postpones a member that is due.
 
+mod depth;
 mod detached;
 mod due;
 mod entries;
 mod retries;
 mod schedule;
 pub mod triggers;
+mod urgent;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -28,6 +30,7 @@ use tokio::time::Instant;
 pub use self::due::{Depth, Due, Requeue, RequeueCause, Slice};
 use self::entries::{MemberState, Timer, Unit, is_batched, place_of};
 use self::schedule::{Schedule, Schedules};
+pub(crate) use self::urgent::is_urgent;
 use crate::limits::{SCHEDULES_SLACK, SLICE_FULL, SLICE_MAX};
 use crate::timings::{Timings, doubled};
 
@@ -140,13 +143,13 @@ impl Queue {
     /// Dequeues the next unit that can run and marks it as running. The slice has at most [`SLICE_MAX`] members, chosen
     /// by budget class and then by waiting time.
     pub fn take(&mut self) -> Option<Slice> {
-        self.take_where(|_| true)
+        self.take_where(|_, _| true)
     }
 
     /// Like [`Self::take`], but skips the units that `may_run` rejects. They keep their place.
-    pub fn take_where(&mut self, may_run: impl Fn(&UnitKey) -> bool) -> Option<Slice> {
+    pub fn take_where(&mut self, may_run: impl Fn(Class, &UnitKey) -> bool) -> Option<Slice> {
         loop {
-            let (_, key) = self.ready.extract_if(.., |_, key| may_run(key)).next()?;
+            let (_, key) = self.ready.extract_if(.., |(class, _), key| may_run(*class, key)).next()?;
             let Some(unit) = self.units.get_mut(&key) else { continue };
             unit.ready = None;
             if let Some(waiting) = place_of(&key).and_then(|place| self.places.get_mut(&place)) {
@@ -324,34 +327,6 @@ impl Queue {
         crate::timings::jitter::spread(pause, BACKOFF_SPREAD, self.seed, &(member.kind, &member.key), attempt)
     }
 
-    /// Returns the number of units that are ready to run.
-    #[must_use]
-    pub fn ready(&self) -> usize {
-        self.ready.len()
-    }
-
-    /// Counts the queue's contents. This scans the whole queue, so do not call it for every event.
-    #[must_use]
-    pub fn depth(&self) -> Depth {
-        let mut delayed = BTreeMap::new();
-        for ((at, _), timer) in &self.timers {
-            let why = match timer {
-                Timer::Unit(_) => RequeueCause::HoldOff,
-                Timer::Member(.., why) => *why,
-            };
-            // Timers are sorted, so the first one for each cause is the earliest.
-            delayed.entry(why).or_insert((0, *at)).0 += 1;
-        }
-        let running = self
-            .units
-            .values()
-            .filter(|unit| unit.is_running)
-            .count()
-            .max(usize::from(!self.detached.is_empty()));
-        let held = self.units.values().map(|unit| unit.held.len()).sum();
-        Depth { ready: self.ready.len(), running, held, delayed }
-    }
-
     /// Queues a unit for one more member. It avoids a scan of the others, which for a whole zone would be quadratic.
     fn queue_for(&mut self, key: &UnitKey, class: Class, now: Instant, at_once: bool) {
         if self.units.get(key).and_then(|unit| unit.ready).is_none_or(|(ready, _)| class < ready) {
@@ -367,6 +342,8 @@ impl Queue {
         if let Some(until) = unit.hold_until.filter(|until| *until > now)
             && !at_once
             && unit.due.len() < SLICE_FULL
+            && !(until > now + self.timings.hold_off_first
+                && unit.due.iter().any(|(_, due)| due.class == Class::Urgent))
         {
             if unit.hold_timer.is_none() {
                 self.counter += 1;

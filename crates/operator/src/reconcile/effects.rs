@@ -167,6 +167,11 @@ impl Context {
         if member.frozen_by.is_none() && self.shared.lock().cache.frozen_for(member).is_some() {
             return Some(TransportFailure::Frozen);
         }
+        let is_in_the_way =
+            || member.class > Class::Urgent && self.shared.lock().queue.has_urgent(&snapshot.unit);
+        if !time.waited().is_zero() && is_in_the_way() {
+            return Some(TransportFailure::Yielded);
+        }
         let is_outdated = time.waited() > SNAPSHOT_WAIT_MAX && self.has_changed(id, member);
         is_outdated.then_some(TransportFailure::BudgetExhausted)
     }

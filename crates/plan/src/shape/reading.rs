@@ -23,7 +23,7 @@ pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {
 pub(crate) fn id_to_refresh(member: &Member) -> Option<&str> {
     let applies = member.kind.is_shared()
         && member.is_in_teardown()
-        && member.class != Class::User
+        && member.class > Class::User
         && !(member.dependents.is_empty()
             || member.progress.is_settled()
             || policy::is_paused(&member.object))

@@ -144,7 +144,13 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         queue.forget(&change.member, now);
         woken.remove(&change.member);
     }
-    wake(cache, queue, woken, now)
+    let added = wake(cache, queue, woken, now);
+    // An edit may remove a person. New resources and deletions come in bulk, and would be in its way.
+    let is_edit = change.foreign && claimed.is_some() && claims.is_some() && !cache.is_going(&change.member);
+    if is_edit && kinds::kind(change.member.kind).is_some_and(kinds::Kind::is_of_access) {
+        queue.add(&unit_of(cache, &change.member), change.member.clone(), Class::Urgent, now);
+    }
+    added
 }
 
 /// Returns what a resource refers to other than its parent, directly or not, such as the policies of an application and

@@ -32,7 +32,8 @@ impl Client<'_> {
     /// Reconciles wait for these calls, so they never yield to others in the budget.
     fn options(&self) -> CallOptions<'_> {
         let (time, cred, controller) = (self.time, self.cred, Projection::Registry.name());
-        CallOptions { class: Class::User, time, send_by: None, veto: &|| None, controller, cred }
+        // An urgent edit may wait for the registry, whose calls are few.
+        CallOptions { class: Class::Urgent, time, send_by: None, veto: &|| None, controller, cred }
     }
 
     async fn list(&self, request: Request, size: u32) -> Result<cf_api::items::Items, String> {

@@ -20,7 +20,7 @@ struct Sweep<'s> {
 
 fn is_due(snapshot: &Snapshot, member: &Member) -> bool {
     member.kind.secret.is_some()
-        && member.class != Class::User
+        && member.class > Class::User
         && !member.settings.observes_only
         && snapshot.deletions.simulated.is_none()
 }

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use cf_api::error::TransportFailure;
 use cf_api::error::{ApiError, Class as ErrorClass};
 use jiff::Timestamp;
 use kinds::Reason;
@@ -183,6 +184,10 @@ pub(crate) fn unanswered(snapshot: &mut Snapshot, part: &Part, outcome: &Outcome
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     let doing = doing(member, &part.write);
     let hold = match outcome {
+        Outcome::NotSent(TransportFailure::Yielded) => {
+            member.progress.deferred = true;
+            return;
+        }
         Outcome::NotSent(cause) => {
             member.progress.rejected = call_of(&part.write);
             Hold::from_cause(cause, &doing)
