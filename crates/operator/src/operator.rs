@@ -4,7 +4,7 @@
 //! [`Operator::shutdown`] stops them gracefully. Dropping an [`Operator`] aborts all tasks at once, like a crash.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use kinds::names::ingress::OLD_LEASE;
@@ -107,10 +107,13 @@ impl Operator {
         let shared = shared_state(&config, metrics);
         let mut others = JoinSet::new();
         let thread = election_thread(&kube, &config, &shared);
-        let leadership =
-            config.leader.clone().map(|leader| campaign(&thread, leader, &config, &shared, &mut others));
+        let replaced = Arc::default();
+        let leadership = config
+            .leader
+            .clone()
+            .map(|leader| campaign(&thread, leader, &config, &shared, &replaced, &mut others));
         let lease = leadership.clone().map_or(Lease::unneeded(), Lease::of);
-        let old_lease = hold_predecessor_lease(&thread, &config, &shared, &lease, &mut others);
+        let old_lease = hold_predecessor_lease(&thread, &config, &shared, &lease, replaced, &mut others);
         watch_all(&paced(&kube, &config), &config, &shared, &mut others);
         let (stop, stopping) = watch::channel(false);
         let (mut dispatcher, mut events) = (JoinSet::new(), JoinSet::new());
@@ -331,12 +334,14 @@ fn campaign(
     leader: LeaderConfig,
     config: &Config,
     shared: &Shared,
+    replaced: &Arc<OnceLock<String>>,
     tasks: &mut JoinSet<()>,
 ) -> watch::Receiver<Leadership> {
     let (told, leadership) = watch::channel(Leadership::Waiting);
     let (timings, clock) = (config.timings.clone(), Arc::clone(&config.clock));
     let metrics = Arc::clone(&shared.metrics);
-    let candidate = Candidate::new(kube.clone(), leader, timings, clock, config.seed, metrics, told);
+    let candidate = Candidate::new(kube.clone(), leader, timings, clock, config.seed, metrics, told)
+        .recording_replaced(Arc::clone(replaced));
     tasks.spawn_on(candidate.with_watchdog(shared.watchdog().clone()).run(), runtime);
     leadership
 }
@@ -354,6 +359,7 @@ fn hold_predecessor_lease(
     config: &Config,
     shared: &Arc<Shared>,
     own: &Lease,
+    replaced: Arc<OnceLock<String>>,
     tasks: &mut JoinSet<()>,
 ) -> Lease {
     let Some(leader) = config.leader.as_ref().filter(|_| needs_predecessor_lease(config)) else {
@@ -367,6 +373,7 @@ fn hold_predecessor_lease(
         let (timings, clock, metrics) = (timings.clone(), Arc::clone(&clock), Arc::clone(&metrics));
         Candidate::new(kube.clone(), election.clone(), timings, clock, seed, metrics, told)
             .with_watchdog(watchdog.clone())
+            .without_waiting_for(Arc::clone(&replaced))
     };
     tasks.spawn_on(predecessor::compete_for_lease(own, told, candidate), runtime);
     tasks.spawn(predecessor::resume_with_lease(leadership.clone(), Arc::clone(shared)));

@@ -16,7 +16,7 @@
 //!   duration, because the previous leader may not have noticed yet. The exception is a candidate that never saw the
 //!   deleted Lease: it creates a new one and becomes leader immediately.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use k8s_openapi::api::coordination::v1::{Lease as LeaseObject, LeaseSpec};
@@ -132,6 +132,10 @@ pub struct Candidate {
     may_be_holder: bool,
     /// The other holder that was last logged.
     logged_holder: Option<String>,
+    /// The holder from which this process has taken the Lease.
+    replaced: Arc<OnceLock<String>>,
+    /// A holder that is known to have stopped, so that its Lease need not expire first.
+    stopped: Arc<OnceLock<String>>,
 }
 
 /// The outcome of an attempt to acquire or renew the Lease.
@@ -189,6 +193,8 @@ impl Candidate {
             written: None,
             may_be_holder: false,
             logged_holder: None,
+            replaced: Arc::default(),
+            stopped: Arc::default(),
         }
     }
 
@@ -196,6 +202,18 @@ impl Candidate {
     #[must_use]
     pub fn with_watchdog(self, watchdog: Watchdog) -> Self {
         Self { watchdog, ..self }
+    }
+
+    /// Records there the holder from which it takes the Lease.
+    #[must_use]
+    pub fn recording_replaced(self, replaced: Arc<OnceLock<String>>) -> Self {
+        Self { replaced, ..self }
+    }
+
+    /// Takes the Lease at once from this holder. A process writes nothing after it has lost kflare's own Lease.
+    #[must_use]
+    pub fn without_waiting_for(self, stopped: Arc<OnceLock<String>>) -> Self {
+        Self { stopped, ..self }
     }
 
     /// Acquires the Lease and keeps renewing it. Returns when leadership is lost.
@@ -292,7 +310,8 @@ impl Candidate {
         let holder = spec.holder_identity.clone().unwrap_or_default();
         self.may_be_holder &= holder == self.config.identity;
         // A holder that was set or cleared by a manual edit counts as neither acquired nor released.
-        let (is_ours, is_released) = (self.may_be_holder, is_released(&spec));
+        let (is_ours, is_released) =
+            (self.may_be_holder, is_released(&spec) || self.stopped.get() == Some(&holder));
         if !is_ours && !is_released && !self.has_expired(&spec) {
             if self.logged_holder.replace(holder.clone()).as_ref() != Some(&holder) {
                 let (lease, holder) =
@@ -305,7 +324,11 @@ impl Candidate {
             return self.renew(lease).await;
         }
         let next = self.held_since(now, spec.lease_transitions.unwrap_or_default() + 1);
-        self.replace(LeaseObject { spec: Some(next), ..lease }).await
+        self.replace(LeaseObject { spec: Some(next), ..lease }).await?;
+        if !holder.is_empty() {
+            self.replaced.get_or_init(|| holder);
+        }
+        Ok(())
     }
 
     /// Renews a Lease that this process holds.
