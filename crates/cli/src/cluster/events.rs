@@ -79,11 +79,9 @@ impl Events {
         let is_leader_new = term.is_some_and(|it| it < NEW_LEADER_PERIOD);
         let since = if is_leader_new { None } else { acquired };
         // Most Events of a cluster are the kubelet's.
-        let is_wanted = |event: &Event| {
-            event.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER)
-                && event.event_time >= since
-        };
-        let mut found = list_where(apis, server, "events", is_wanted).await?;
+        let fields = format!("reportingController={}", names::EVENT_CONTROLLER);
+        let mut found =
+            list_where(apis, server, "events", &fields, |event| event.event_time >= since).await?;
         found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
         let (of_check, found) = found.into_iter().partition(host_check::is_of_host_check);
         let (by_object, differences) = (by_object(found), host_check::findings(of_check));

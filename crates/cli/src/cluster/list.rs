@@ -29,14 +29,15 @@ pub(crate) async fn list<K>(apis: &[Api<K>], server: &str, name: &str) -> Result
 where
     K: Clone + DeserializeOwned + std::fmt::Debug,
 {
-    list_where(apis, server, name, |_| true).await
+    list_where(apis, server, name, "", |_| true).await
 }
 
-/// Like [`list`], but drops the unwanted objects of each page before it reads the next.
+/// Like [`list`], but with a field selector, and drops the unwanted objects of each page before it reads the next.
 pub(crate) async fn list_where<K>(
     apis: &[Api<K>],
     server: &str,
     name: &str,
+    fields: &str,
     is_wanted: impl Fn(&K) -> bool,
 ) -> Result<Vec<K>, ClusterError>
 where
@@ -44,7 +45,8 @@ where
 {
     let mut all = Vec::new();
     'apis: for api in apis {
-        let mut params = ListParams::default().limit(PAGE);
+        let field_selector = (!fields.is_empty()).then(|| fields.to_owned());
+        let mut params = ListParams { field_selector, ..ListParams::default() }.limit(PAGE);
         for _ in 0..PAGES_MAX {
             let page = timed_request(server, name.to_owned(), api.list(&params)).await;
             let page: ObjectList<K> = page.map_err(ClusterError::for_read_only)?;

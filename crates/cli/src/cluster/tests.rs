@@ -166,6 +166,8 @@ fn a_filtered_list_keeps_the_wanted_objects_of_all_pages() {
         }
         let apis = [kube::Api::<ConfigMap>::all(world.ways().0)];
         let is_wanted = |object: &ConfigMap| ["n001", "n599"].contains(&object.name_any().as_str());
-        assert_eq!(list::list_where(&apis, "", "configmaps", is_wanted).await.unwrap().len(), 2);
+        assert_eq!(list::list_where(&apis, "", "configmaps", "", is_wanted).await.unwrap().len(), 2);
+        let selected = list::list_where(&apis, "", "configmaps", "metadata.name=n001", is_wanted).await;
+        assert_eq!(selected.unwrap().len(), 1);
     });
 }
