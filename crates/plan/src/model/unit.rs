@@ -40,6 +40,8 @@ impl fmt::Display for MemberId {
 pub enum Projection {
     /// The ingress rules of a tunnel. Keyed by tunnel ID.
     TunnelRules,
+    /// The tunnels that an edit of a route affects, if there are several. It has an empty key.
+    AffectedTunnels,
     /// The DNS records of the route hosts in one zone. Keyed by zone ID.
     HostRecords,
     /// The results of the other projections, as reported on one route. Named by its source, and keyed like the route.
@@ -62,8 +64,9 @@ pub enum Projection {
 
 impl Projection {
     /// The projections that all sources share.
-    pub const SHARED: [Self; 8] = [
+    pub const SHARED: [Self; 9] = [
         Self::TunnelRules,
+        Self::AffectedTunnels,
         Self::HostRecords,
         Self::Tunnel,
         Self::HostZones,
@@ -78,6 +81,7 @@ impl Projection {
     pub const fn name(self) -> &'static str {
         match self {
             Self::TunnelRules => "TunnelRules",
+            Self::AffectedTunnels => "AffectedTunnels",
             Self::HostRecords => "HostRecords",
             Self::Route(name) => name,
             Self::Tunnel => "IngressTunnel",
@@ -97,6 +101,7 @@ impl Projection {
             Self::TunnelRules => Some(routing::CONFIGURATION_KIND),
             Self::HostRecords => Some(routing::RECORD_KIND),
             Self::Route(_)
+            | Self::AffectedTunnels
             | Self::Tunnel
             | Self::HostZones
             | Self::PeerTunnels

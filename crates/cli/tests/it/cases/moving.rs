@@ -119,6 +119,10 @@ fn draw(seed: u64) -> (String, [Place; 2]) {
     }
     // No time passes but for retries: a pass that nobody wakes is not made up for by a later look.
     lines.push("settle".to_owned());
+    if deleted == 1 {
+        // The rules of a deleted Tunnel wait for `CATCH_UP_DELAY` while it is being reconciled, and `settle` does not.
+        lines.push("advance 2s\nsettle".to_owned());
+    }
     if deleted == 1 && places.iter().all(|place| place.class != 0) {
         lines.push("advance 5m\nexpect tunnel/one -n edge gone".to_owned());
     }

@@ -98,7 +98,7 @@ impl Index {
             wakes.push(from.member(&key));
             self.store_mut(from.route).rows.entry(key).and_modify(|row| row.changed = count);
         }
-        self.wake_rules(wakes);
+        self.routes_changed(wakes);
     }
 
     /// Returns the deleted applications of these hosts. A write for such a host may have ended their wait.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use kinds::Key;
 use serde_json::Value;
 
-use super::Routed;
+use super::{Routed, TunnelSource};
 use crate::dns::batches::{FullZone, HostRejection};
 use crate::dns::{HostOutcome, HostPlan, RecentWrites, ZoneInfo};
 use crate::failover::Connection;
@@ -16,7 +16,7 @@ use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::model::ca_files::CaFiles;
-use crate::routing::model::{Moment, Notice, forwards};
+use crate::routing::model::{Exposed, Moment, Notice, forwards};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, RoutedRules};
 use crate::routing::tunnel::host_ownership::Served;
 use crate::routing::tunnel::live::Url;
@@ -67,6 +67,10 @@ pub(crate) enum TunnelOwnership {
     Useless,
 }
 
+/// The routes that a tunnel's rules depend on, each with its tunnel and the counter of its last change.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct RuleInputs(pub(super) Vec<(Option<TunnelSource>, Arc<Exposed>, u64)>);
+
 /// The result of the last reconcile of a tunnel's rules.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LastRulesSync {
@@ -106,6 +110,8 @@ pub(crate) struct LastRulesSync {
     pub(crate) version: i64,
     /// The rules that were last in sync, used to tell drift from an edit.
     pub(crate) synced: Option<Box<[Rule]>>,
+    /// What they were assembled from, if the tunnel is [settled](super::affected).
+    pub(crate) settled: Option<RuleInputs>,
     /// The routes that were held then.
     pub(crate) held: BTreeSet<RouteKey>,
     /// The rules that were kept then because of the ownership registry.

@@ -5,6 +5,7 @@
 //! Every relevant change increments a *change counter*. A reconcile stores the counter value that it started from, so
 //! comparing two values shows whether its result covers a given edit.
 
+mod affected;
 mod applications;
 pub(crate) mod attribution;
 mod balancers;
@@ -417,7 +418,7 @@ impl Index {
             }
         }
         if self.is_synced() {
-            self.wake_rules(wakes);
+            self.routes_changed(wakes);
         }
     }
 }

@@ -10,6 +10,7 @@
 //! | `Tunnel` | tunnel | `tunnel`, `previous_tunnels` | Finds or creates the default tunnel; releases unused tunnels |
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
+//! | `AffectedTunnels` | operator | `index::affected` | Queues the rules of the tunnels that an edit concerns, and reads nothing |
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
 //! | `PeerTunnels` | account | `peer_tunnels` | Queues the zones when a tunnel that may get or lose hosts goes up or down |
 //! | `Route` | route | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
@@ -117,6 +118,10 @@ impl Reconcile {
             }
             (None, Projection::HostZones) => zones::Zones::begin(&place.name, cx).map(boxed),
             (None, Projection::TunnelRules) => rules::Rules::begin(&place.name, class, cx).map(boxed),
+            (None, Projection::AffectedTunnels) => {
+                cx.index.wake_affected_tunnels(cx.wakes);
+                end(NextCheck::Forget)
+            }
             (None, Projection::HostRecords) => {
                 records::Records::begin(&place.name, class, time, cx).map(boxed)
             }

@@ -192,6 +192,7 @@ impl Rules {
             return end(NextCheck::Forget);
         };
         let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
+        served.rules.settled = None;
         served.may_hold = !served.rules.awaited.is_empty()
             || served.rules.keeps_for_balancers
             || view.exposed.iter().any(|one| one.exposed.is_held() && one.is_prepared());
@@ -431,6 +432,12 @@ impl Rules {
         self.preview_evictions(served_hosts.as_ref(), cx);
         let (left, balanced) =
             (self.others.left.as_ref(), self.view.balancer_notices(&self.source, &self.tunnel.name));
+        let waits = self.next != NextCheck::Drift
+            || left.is_some()
+            || !assembled.kept_hosts.is_empty()
+            || matches!(self.fallback, Fallback::Remaining(..));
+        let inputs =
+            if waits { None } else { cx.index.rule_inputs(&self.view, &self.source, &assembled.rules) };
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
@@ -461,6 +468,11 @@ impl Rules {
             left: left.cloned(),
             version: self.version,
             held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.route.key.clone()).collect(),
+            settled: if last.awaited.is_empty() && last.leaving.is_empty() && last.withdrawn.is_empty() {
+                inputs
+            } else {
+                None
+            },
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };
