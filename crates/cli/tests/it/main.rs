@@ -9,6 +9,7 @@ mod cases;
 mod changes;
 mod configurations;
 mod connector;
+mod crowds;
 mod demo;
 mod edges;
 mod election;
