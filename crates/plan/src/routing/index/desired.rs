@@ -196,7 +196,9 @@ impl Index {
                 let mut tunnels = ours().filter_map(|(_, served)| served.ours());
                 tunnels.find(|tunnel| one.exposed.was_served_through(&tunnel.id)).or(Some(any))
             }
-            Some(source) => self.within(account).find(|(one, _)| *one == source)?.1.ours(),
+            Some(source) => {
+                self.of(source).filter(|served| served.account.as_deref() == Some(account))?.ours()
+            }
         };
         let all: Vec<(&Exposed, &TunnelName)> =
             view.exposed.iter().filter_map(|one| Some((&*one.exposed, tunnel(one)?))).collect();
@@ -217,7 +219,9 @@ impl Index {
             !self.settings.is_partial && (is_seen || !self.keeps_unwatched() && held.is_empty());
         let tunnels = Vec::from_iter(ours().map(|(source, served)| (source, served.ours())));
         let present = self.present_tunnels(account);
-        let inputs = format!("{:?}", (tunnels, &kept, &retained, &present, is_complete));
+        let mut hasher = DefaultHasher::new();
+        (tunnels, &kept, &retained, &present, is_complete).hash(&mut hasher);
+        let inputs = hasher.finish();
         // The view of a single route must not displace that of all.
         let mut last = (view.exposed.len() > 1).then(|| first.declared.borrow_mut());
         if let Some(last) = &mut last {

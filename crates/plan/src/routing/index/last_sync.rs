@@ -38,7 +38,7 @@ pub(crate) struct AccountZones {
 #[derive(Debug)]
 pub(crate) struct Declared {
     pub(super) routes: Vec<Routed>,
-    pub(super) inputs: String,
+    pub(super) inputs: u64,
     pub(super) hosts: Arc<DesiredHosts>,
 }
 

@@ -12,6 +12,7 @@ mod balancers;
 mod connector;
 pub mod dependents;
 mod desired;
+mod digested;
 mod gateways;
 mod grace;
 mod handover;
@@ -105,7 +106,7 @@ impl Index {
         config.adopts_configuration |= !is_complete;
         let mut index = Self::new(config);
         index.settings.is_partial = !is_complete;
-        index.watched.topology = Topology::of(&index.settings.config, &Objects::new());
+        *index.watched.topology = Topology::of(&index.settings.config, &Objects::new());
         index.memory.predicted = Some(Predicted::default());
         index
     }
@@ -125,7 +126,7 @@ impl Index {
     }
 
     /// The objects that decide which tunnel serves a route. Only the index changes them.
-    pub(crate) const fn topology(&self) -> &Topology {
+    pub(crate) fn topology(&self) -> &Topology {
         &self.watched.topology
     }
 

@@ -1,6 +1,8 @@
 //! Builds a [`RoutingView`] from the cached routes. A route is resolved again only if its inputs have changed, so that
 //! an edit in a large cluster does not parse every other route.
 
+use std::collections::BTreeMap;
+use std::fmt::Debug;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
@@ -8,9 +10,9 @@ use kinds::cloudflared::PathExpression;
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
-use super::Index;
 use super::store::{Resolved, Row};
-use super::view::RoutingView;
+use super::view::{Routed, RoutingView};
+use super::{Index, ManagedTunnel, TunnelSource};
 use crate::dns::{AllowedNamespaces, tunnel_target};
 use crate::model::Lookup;
 use crate::protective::NAMESPACE_DELETED;
@@ -43,7 +45,7 @@ impl Index {
 
     /// Like [`Self::view`], but every route keeps the hosts of other namespaces.
     pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
-        self.collect(self.routes(), (!self.is_preview()).then(|| self.shared_inputs()))
+        self.collect(self.routes(), Some(self.shared_inputs()))
     }
 
     /// Assigns one route to a tunnel. Conflicts with other routes are not applied.
@@ -59,57 +61,30 @@ impl Index {
     }
 
     /// Hashes all that [`RoutingView::add`] reads for a route that selects a tunnel and is not being deleted, except
-    /// the route itself, its Services and the flags.
+    /// the route itself, its Services, its tunnels and the flags that never change.
     fn shared_inputs(&self) -> DefaultHasher {
-        let tunnels = self.memory.served.iter().map(|(source, one)| {
-            (
-                source,
-                &one.account,
-                &one.tunnel,
-                one.ours(),
-                one.is_going,
-                one.blocking_notice(),
-                &one.rules.ca_files,
-            )
-        });
-        let Topology {
-            settings,
-            scope,
-            has_default_tunnel,
-            is_incomplete,
-            objects,
-            namespaces,
-            parameters,
-            applications,
-            network_grants,
-            // Only Gateways read them, whose results are never reused.
-            publishers: _,
-        } = &self.watched.topology;
-        // Routes read only the addresses in a Gateway's status. The rest changes with every route that attaches.
-        let objects = objects.iter().map(|((kind, _), Resource { metadata, spec, status })| {
-            (kind, Meta { resource_version: String::new(), ..metadata.clone() }, spec, &status["addresses"])
-        });
-        let topology = (
-            settings,
-            scope,
-            has_default_tunnel,
-            is_incomplete,
-            Vec::from_iter(objects),
-            namespaces,
-            parameters,
-            applications,
-            network_grants,
-        );
+        let settings = (self.is_unsaid(), self.settings.replaced_rules.as_ref().map(Arc::as_ptr));
         let mut hasher = DefaultHasher::new();
-        format!("{:?}", (topology, &self.watched.namespaces, &self.watched.leads, Vec::from_iter(tunnels)))
+        (self.watched.topology.digest(topology_digest), debug_digest(&self.watched.namespaces), settings)
             .hash(&mut hasher);
         hasher
+    }
+
+    /// Hashes what routes read of each tunnel.
+    fn tunnel_digests(&self) -> BTreeMap<&TunnelSource, u64> {
+        let digest = |served: &ManagedTunnel| {
+            let mut hasher = DefaultHasher::new();
+            (&served.account, &served.tunnel, served.ours(), served.is_going).hash(&mut hasher);
+            debug_digest(&(served.blocking_notice(), &served.rules.ca_files)).hash(&mut hasher);
+            hasher.finish()
+        };
+        self.memory.served.iter().map(|(source, served)| (source, digest(served))).collect()
     }
 
     /// The ID of the default tunnel, once it is known.
     #[must_use]
     pub fn default_tunnel_id(&self) -> Option<&str> {
-        Some(&self.of(&super::TunnelSource::Default)?.tunnel.as_ref()?.id)
+        Some(&self.of(&TunnelSource::Default)?.tunnel.as_ref()?.id)
     }
 
     /// Returns a hash that changes with the routes, their Services, their Warnings and their tunnels.
@@ -117,6 +92,7 @@ impl Index {
     pub fn routes_digest(&self) -> u64 {
         let mut hasher = self.shared_inputs();
         (
+            debug_digest(&(&self.watched.leads, self.tunnel_digests())),
             self.watched.changes,
             self.memory.marks.blocked_hosts(),
             Vec::from_iter(self.memory.last_copies.keys()),
@@ -150,20 +126,37 @@ impl Index {
                 .collect(),
             ..RoutingView::default()
         })?;
+        let tunnels = if shared.is_some() { self.tunnel_digests() } else { BTreeMap::new() };
+        // Reversed, so that the first tunnel with an address is kept, as in `previous_tunnel`.
+        let addresses = view.addresses.iter().rev().filter(|(source, _)| tunnels.contains_key(source));
+        let by_address =
+            BTreeMap::from_iter(addresses.map(|(source, address)| (address.clone(), source.clone())));
+        // A route reads only the tunnel of its class, and the one that its status names.
+        let inputs = |row: &Row, routed: Option<&Routed>, class_tunnel: Option<&Key>| {
+            let mut hasher = shared.clone()?;
+            for key in &row.services {
+                self.row(SERVICE.kind, key).map(|row| row.changed).hash(&mut hasher);
+            }
+            let wanted = match class_tunnel {
+                Some(key) => self.watched.leads.as_ref().map(|leads| leads.get(key)),
+                None => Some(Some(&TunnelSource::Default)),
+            };
+            let previous = routed.and_then(|routed| by_address.get(routed.exposed.address.as_ref()?));
+            (wanted, wanted.flatten().map(|source| tunnels.get(source)), previous).hash(&mut hasher);
+            Some(hasher.finish())
+        };
         for (from, key, row) in rows {
-            let inputs = shared.clone().map(|mut hasher| {
-                let services = row.services.iter().map(|key| self.row(SERVICE.kind, key));
-                services.for_each(|service| service.map(|row| row.changed).hash(&mut hasher));
-                hasher.finish()
-            });
             let (mut last, start) = (row.resolved.borrow_mut(), view.exposed.len());
-            if let Some(last) = last.as_ref().filter(|last| inputs.is_some() && last.inputs == inputs) {
+            if let Some(last) = last.as_ref()
+                && last.inputs.is_some()
+                && last.inputs == inputs(row, last.routed.as_ref(), last.class_tunnel.as_ref())
+            {
                 view.exposed.extend(last.routed.clone());
                 view.class_tunnels.extend(last.class_tunnel.clone().map(|it| (from.key(key.clone()), it)));
                 continue;
             }
             let is_reusable = self.resolve(from, key, row, &mut view);
-            if inputs.is_some() && view.exposed.len() <= start + 1 {
+            if shared.is_some() && view.exposed.len() <= start + 1 {
                 let routed = view.exposed.get_mut(start).map(|routed| {
                     // Running reconciles share an unchanged result, because a copy for each would take most of the memory.
                     let unchanged = last.take().and_then(|last| last.routed).filter(|last| last == routed);
@@ -171,7 +164,9 @@ impl Index {
                     routed.clone()
                 });
                 let class_tunnel = view.class_tunnels.get(&from.key(key.clone())).cloned();
-                *last = Some(Resolved { inputs: inputs.filter(|_| is_reusable), routed, class_tunnel });
+                let inputs =
+                    if is_reusable { inputs(row, routed.as_ref(), class_tunnel.as_ref()) } else { None };
+                *last = Some(Resolved { inputs, routed, class_tunnel });
             }
         }
         let served = view.exposed.iter().filter(|one| one.exposed.standing == RouteState::Served);
@@ -269,4 +264,42 @@ impl Index {
             annotations::retain_if_invalid(&mut object.metadata);
         }
     }
+}
+
+fn debug_digest(value: &impl Debug) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    format!("{value:?}").hash(&mut hasher);
+    hasher.finish()
+}
+
+fn topology_digest(topology: &Topology) -> u64 {
+    let Topology {
+        settings,
+        scope,
+        has_default_tunnel,
+        is_incomplete,
+        objects,
+        namespaces,
+        parameters,
+        applications,
+        network_grants,
+        // Only Gateways read them, whose results are never reused.
+        publishers: _,
+    } = topology;
+    // Routes read only the addresses in a Gateway's status. The rest changes with every route that attaches.
+    let objects = objects.iter().map(|((kind, _), Resource { metadata, spec, status })| {
+        (kind, Meta { resource_version: String::new(), ..metadata.clone() }, spec, &status["addresses"])
+    });
+    let topology = (
+        settings,
+        scope,
+        has_default_tunnel,
+        is_incomplete,
+        Vec::from_iter(objects),
+        namespaces,
+        parameters,
+        applications,
+        network_grants,
+    );
+    debug_digest(&topology)
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::{Key, Resource};
 
 use super::balancers::TunnelOrigins;
+use super::digested::Digested;
 use super::store::Store;
 use super::tunnels::TunnelSource;
 use crate::protective::Attempt;
@@ -31,7 +32,7 @@ pub struct WatchedObjects {
     /// The objects, by kind.
     pub(super) stores: BTreeMap<&'static str, Store>,
     /// The objects that decide which tunnel serves a route.
-    pub topology: Topology,
+    pub(super) topology: Digested<Topology>,
     pub(super) gateway_api: GatewayApi,
     /// Whether the Namespaces have been listed.
     pub(super) has_namespaces: bool,
@@ -60,7 +61,10 @@ impl WatchedObjects {
         let serves_gateways = config.sources.gateway_controller.is_some();
         Self {
             stores: Watched::all().map(|of| (of.kind, Store::default())).collect(),
-            topology: Topology { is_incomplete: false, ..Topology::of(config, &Objects::new()) },
+            topology: Digested::new(Topology {
+                is_incomplete: false,
+                ..Topology::of(config, &Objects::new())
+            }),
             gateway_api: if serves_gateways { GatewayApi::Unknown } else { GatewayApi::Off },
             has_namespaces: false,
             namespaces: BTreeMap::new(),

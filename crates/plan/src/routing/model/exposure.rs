@@ -355,7 +355,11 @@ impl Exposed {
     /// restart.
     #[must_use]
     pub fn was_served_through(&self, tunnel: &str) -> bool {
-        self.address.as_ref().is_some_and(|address| *address == tunnel_target(tunnel))
+        // Each route asks this of every tunnel, so most are ruled out before their address is built.
+        self.address.as_ref().is_some_and(|address| {
+            address.get(..tunnel.len()).is_some_and(|id| id.eq_ignore_ascii_case(tunnel))
+                && *address == tunnel_target(tunnel)
+        })
     }
 
     /// Whether it was last served through a tunnel other than `tunnel`, even one not yet known to be managed by kflare.
