@@ -461,9 +461,7 @@ impl State {
             self.budgets.set_accounts(&self.cache.account_tokens());
             self.wake_after_freeze(change);
         }
-        if plan::model::resources::names_tunnels(change.member.kind) {
-            self.survey();
-        }
+        self.survey_after(&change.member);
         let woken = triggers::route(&self.cache, &mut self.queue, change, awaited, Instant::now());
         self.count(woken);
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before a route

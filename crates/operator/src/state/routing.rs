@@ -94,6 +94,17 @@ impl State {
         self.routing_step(false, &mut Effects::default(), |cx| cx.index.survey(cx.resources, cx.wakes));
     }
 
+    /// Does the same after a change to a resource, if that can matter.
+    pub(super) fn survey_after(&mut self, changed: &MemberId) {
+        if changed.kind == kinds::names::routing::TUNNEL_KIND {
+            self.routing_step(false, &mut Effects::default(), |cx| {
+                cx.index.tunnel_changed(&changed.key, cx.resources, cx.wakes)
+            });
+        } else if changed.kind == account_kind() {
+            self.survey();
+        }
+    }
+
     pub(super) fn routing_token_changed(&mut self, secret: &Key) {
         for account in self.cache.users_of_secret(secret).cloned().collect::<Vec<_>>() {
             self.routing_step(false, &mut Effects::default(), |cx| {

@@ -3,9 +3,9 @@
 use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::{Key, Resource};
 
+use super::cached_tunnel::tunnel_id;
 use super::requested::asks_for_connector;
 use super::token::CachedToken;
-use super::tunnels::tunnel_id;
 use super::{Index, TunnelSource};
 use crate::model::rollback::has_lost_fields;
 use crate::ownership::connector::waits_for_connector;

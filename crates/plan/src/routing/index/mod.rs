@@ -9,6 +9,7 @@ mod affected;
 mod applications;
 pub(crate) mod attribution;
 mod balancers;
+mod cached_tunnel;
 mod connector;
 pub mod dependents;
 mod desired;

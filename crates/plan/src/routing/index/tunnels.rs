@@ -8,9 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::token::Secret;
+use kinds::Key;
 use kinds::names::routing::TUNNEL_KIND;
-use kinds::{Key, Resource, names};
 
+use super::cached_tunnel::CachedTunnel;
 use super::last_sync::{Declared, LastRulesSync, OwnedTunnel, TunnelOwnership};
 use super::{CachedToken, GatewayApi, Index};
 use crate::model::{Claim, Lookup, MemberId, Projection};
@@ -93,15 +94,6 @@ pub(crate) struct ManagedTunnel {
     pub(crate) is_going: bool,
 }
 
-/// The state of a Tunnel resource according to the watch caches.
-struct CachedTunnel {
-    account: Option<String>,
-    tunnel: Option<TunnelName>,
-    recorded: Option<String>,
-    failure: Option<String>,
-    is_awaited: bool,
-}
-
 impl ManagedTunnel {
     /// The tunnel, if kflare owns its entire configuration.
     pub(crate) fn ours(&self) -> Option<&TunnelName> {
@@ -182,6 +174,17 @@ impl ManagedTunnel {
 impl Index {
     /// Recomputes the set of managed tunnels from the caches, and queues the reconciles that a change affects.
     pub fn survey(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
+        self.watched.cached_tunnels.clear();
+        self.survey_with_known(cache, wakes);
+    }
+
+    /// Like [`Self::survey`], after a change to one Tunnel. The others are not parsed again.
+    pub fn tunnel_changed(&mut self, key: &Key, cache: &dyn Resources, wakes: &mut Wakes) {
+        self.watched.cached_tunnels.remove(key);
+        self.survey_with_known(cache, wakes);
+    }
+
+    fn survey_with_known(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
         if !self.is_synced() {
             return;
         }
@@ -200,15 +203,12 @@ impl Index {
         let (mut leads, mut served) = (BTreeMap::new(), BTreeSet::from([TunnelSource::Default]));
         let mut default_tunnel = BTreeSet::new();
         for MemberId { key, .. } in cache.all(TUNNEL_KIND) {
-            let Lookup::Found(object) = cache.get(TUNNEL_KIND, &key) else { continue };
-            if object.is_deleting() && !object.has_finalizer() {
-                // Without its finalizer the Tunnel cannot wait for routes, so anything routed to it would be
-                // orphaned.
+            let known = self.watched.cached_tunnels.entry(key.clone());
+            let Some(facts) = known.or_insert_with(|| CachedTunnel::read(cache, &key)).clone() else {
                 continue;
-            }
-            let facts = facts(cache, &key, &object);
+            };
             let is_named = named.contains(&key);
-            if self.is_of_flags(&object, &facts) {
+            if self.is_of_flags(&facts) {
                 default_tunnel.insert(key.clone());
                 leads.extend(is_named.then_some((key, TunnelSource::Default)));
                 continue;
@@ -222,7 +222,7 @@ impl Index {
             let is_new = !self.memory.served.contains_key(&source);
             let index = self.memory.served.entry(source.clone()).or_default();
             let was_named = std::mem::replace(&mut index.is_named, is_named);
-            let was_going = std::mem::replace(&mut index.is_going, object.is_deleting());
+            let was_going = std::mem::replace(&mut index.is_going, facts.is_going);
             if index.learn(facts) || is_new || (was_named, was_going) != (is_named, index.is_going) {
                 woken.insert(source.clone());
             }
@@ -300,7 +300,7 @@ impl Index {
 
     /// Whether a Tunnel resource refers to the default tunnel. Until the default tunnel's ID is known, a matching name
     /// is enough, because two reconcilers for one tunnel would overwrite each other's rules.
-    fn is_of_flags(&self, object: &Resource, facts: &CachedTunnel) -> bool {
+    fn is_of_flags(&self, facts: &CachedTunnel) -> bool {
         let (Some(flags), Some(served)) =
             (&self.settings.config.flags, self.memory.served.get(&TunnelSource::Default))
         else {
@@ -311,7 +311,7 @@ impl Index {
             None => {
                 let is_elsewhere =
                     served.account.is_some() && facts.account.is_some() && served.account != facts.account;
-                !is_elsewhere && object.spec_str("/name") == Some(&flags.name)
+                !is_elsewhere && facts.name == flags.name
             }
         }
     }
@@ -375,7 +375,7 @@ impl Index {
         let is_named = |claim: Claim| {
             let of_claim = cache.get(TUNNEL_KIND, &claim.member.key);
             let Some(object) = of_claim.found() else { return false };
-            let elsewhere = facts(cache, &claim.member.key, object).account;
+            let elsewhere = cache.account_id(TUNNEL_KIND, &claim.member.key).ok();
             let is_elsewhere = account.is_some() && elsewhere.is_some() && account != elsewhere.as_ref();
             object.spec_str("/name") == Some(name) && !is_elsewhere
         };
@@ -448,20 +448,6 @@ impl Index {
     }
 }
 
-fn facts(cache: &dyn Resources, key: &Key, object: &Resource) -> CachedTunnel {
-    let name = object.spec_str("/name").unwrap_or_default().to_owned();
-    let tunnel = tunnel_id(object).map(|id| TunnelName { id: id.to_owned(), name });
-    let recorded = object.annotation(names::TUNNEL_TAKEN).map(str::to_owned);
-    let (account, failure) = match cache.account_id(TUNNEL_KIND, key) {
-        Ok(account) => (Some(account), None),
-        Err(why) => (None, Some(why)),
-    };
-    let not_there =
-        || format!("{TUNNEL_KIND} {key} has no tunnel in Cloudflare yet; see its Ready condition");
-    let failure = failure.or_else(|| tunnel.is_none().then(not_there));
-    CachedTunnel { account, tunnel, recorded, failure, is_awaited: object.condition().is_none() }
-}
-
 /// Whether the default tunnel uses a CloudflareAccount that has not been reconciled yet.
 fn is_awaited(cache: &dyn Resources, access: &DefaultTunnelAccess) -> bool {
     let DefaultTunnelAccess::Account(name) = access else { return false };
@@ -469,9 +455,4 @@ fn is_awaited(cache: &dyn Resources, access: &DefaultTunnelAccess) -> bool {
         .get(account_kind(), &Key::new("", name.clone()))
         .found()
         .is_some_and(|one| one.condition().is_none())
-}
-
-/// The ID of the Cloudflare tunnel in a Tunnel's status.
-pub(super) fn tunnel_id(object: &Resource) -> Option<&str> {
-    object.status_str(kinds::kind(TUNNEL_KIND)?.identity.status)
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::{Key, Resource};
 
 use super::balancers::TunnelOrigins;
+use super::cached_tunnel::CachedTunnel;
 use super::digested::Digested;
 use super::store::Store;
 use super::tunnels::TunnelSource;
@@ -42,6 +43,8 @@ pub struct WatchedObjects {
     pub(super) grpc_routes: BTreeMap<Key, Resource>,
     /// The tunnel source for each Tunnel that routes can use. `None` until the Tunnels have been listed.
     pub(crate) leads: Option<BTreeMap<Key, TunnelSource>>,
+    /// The Tunnels that have not changed since they were last parsed.
+    pub(super) cached_tunnels: BTreeMap<Key, Option<CachedTunnel>>,
     /// The Tunnel resources that refer to the default tunnel.
     pub(crate) default_tunnel: BTreeSet<Key>,
     pub(super) balancers: TunnelOrigins,
@@ -70,6 +73,7 @@ impl WatchedObjects {
             namespaces: BTreeMap::new(),
             grpc_routes: BTreeMap::new(),
             leads: None,
+            cached_tunnels: BTreeMap::new(),
             default_tunnel: BTreeSet::new(),
             balancers: TunnelOrigins::default(),
             changes: 0,

@@ -141,7 +141,10 @@ impl Tunnel {
         }
         self.report_rename((present_name != name.as_str()).then(|| rename_warning(name, &present_name)), cx);
         // A Tunnel resource may refer to the same tunnel.
-        cx.index.survey(cx.resources, cx.wakes);
+        match source {
+            TunnelSource::Tunnel(key) => cx.index.tunnel_changed(key, cx.resources, cx.wakes),
+            _ => cx.index.survey(cx.resources, cx.wakes),
+        }
         self.wake_dependents(cx);
         // Once the tunnel has rules, their drift check detects its deletion, so it needs no drift check of its own,
         // except to end the warning about a rename.
