@@ -4,7 +4,8 @@
 use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
 use kinds::hooks::access_application::ForeignAddresses;
-use kinds::{Reason, names};
+use kinds::table::Parents;
+use kinds::{Key, Reason, names};
 use serde_json::Value;
 
 use super::listing::{exists, note_former_objects};
@@ -64,15 +65,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
         ReadTarget::Issued => {
             each(snapshot, read, |member| member.issued = issued_secret::seen(member, answer.clone(), began))
         }
-        ReadTarget::Lookup => each(snapshot, read, |member| {
-            member.found = lookup_seen(member, &answer, began);
-            if let ReadResponse::Many { items, .. } = &answer {
-                note_former_objects(member, items.iter());
-                if covered::applies(member) {
-                    covered::note(member, &ForeignAddresses::of(items.iter()));
-                }
-            }
-        }),
+        ReadTarget::Lookup => fold_lookup(snapshot, read, &answer, began),
         _ => {}
     }
 }
@@ -83,7 +76,7 @@ pub(super) fn ensure_complete(member: &Member, object: &Value) -> Result<(), Hol
     Err(Hold::new(Reason::APIError, format!("{why}; kflare will retry")))
 }
 
-fn each(snapshot: &mut Snapshot, read: &Read, change: impl Fn(&mut Member)) {
+fn each(snapshot: &mut Snapshot, read: &Read, mut change: impl FnMut(&mut Member)) {
     for id in &read.members {
         if let Some(member) = snapshot.members.get_mut(id) {
             change(member);
@@ -149,31 +142,69 @@ fn item_seen(
     }
 }
 
+/// The [`loose_key`] of each item of a response, and the resources that it was computed with. Members mostly share those, and
+/// each of hundreds of new ones would otherwise convert every item.
+#[derive(Default)]
+struct LooseKeys {
+    parents: Option<Vec<(String, Key)>>,
+    keys: Vec<String>,
+}
+
+impl LooseKeys {
+    fn of(&mut self, member: &Member, items: &[Value], parents: &Parents<'_>) -> &[String] {
+        let used = Vec::from_iter(parents.iter().map(|(place, parent)| ((*place).to_owned(), parent.key())));
+        if self.parents.as_ref() != Some(&used) {
+            self.parents = Some(used);
+            self.keys = items.iter().map(|item| loose_key(member, item, parents)).collect();
+        }
+        &self.keys
+    }
+}
+
+fn fold_lookup(snapshot: &mut Snapshot, read: &Read, answer: &ReadResponse, began: Timestamp) {
+    let parsed =
+        if let ReadResponse::Many { items, .. } = answer { items.iter().collect() } else { Vec::new() };
+    let (mut keys, mut addresses) = (LooseKeys::default(), None);
+    each(snapshot, read, |member| {
+        member.found = lookup_seen(member, (answer, &parsed), &mut keys, began);
+        if let ReadResponse::Many { items, .. } = answer {
+            note_former_objects(member, items.iter());
+            if covered::applies(member) {
+                covered::note(member, addresses.get_or_insert_with(|| ForeignAddresses::of(items.iter())));
+            }
+        }
+    });
+}
+
 /// Interprets the response to a lookup. Keeps only the items that match the key, since Cloudflare's filter may return
 /// others.
-fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Observed<Vec<Value>> {
+fn lookup_seen(
+    member: &Member,
+    (answer, items): (&ReadResponse, &[Value]),
+    keys: &mut LooseKeys,
+    began: Timestamp,
+) -> Observed<Vec<Value>> {
     match answer {
         // An upload overwrites an existing object, so only a complete list proves that the name is free.
         ReadResponse::Many { one_page: false, .. } if member.kind.content_routes().is_some() => {
             Observed::Failed(unexpected_response())
         }
-        ReadResponse::Many { items, .. } => {
+        ReadResponse::Many { .. } => {
             let Ok(context) = reading_context(member) else { return Observed::Unread };
             let desired = context::desired(member, &context).ok();
             let intent = CreateIntent::of(&member.object);
             let former = desired.and_then(|desired| CreateIntent::former_key(member, desired));
-            let is_wanted = |item: &Value| match (desired, &intent) {
-                (Some(desired), _) => {
-                    let key = loose_key(member, item, &context.parents);
-                    key == desired.loose_key || Some(key) == former
-                }
+            let is_wanted = |item: &Value, key: &String| match (desired, &intent) {
+                (Some(desired), _) => *key == desired.loose_key || Some(key) == former.as_ref(),
                 (None, Some(intent)) => full_key(member, item, &context.parents) == intent.key,
                 (None, None) => true,
             };
             let matching: Vec<Value> = items
                 .iter()
-                .filter(|item| exists(member.kind, item))
-                .filter(|item| is_wanted(item) && registration::is_in_reach(member, &context, item))
+                .zip(keys.of(member, items, &context.parents))
+                .filter(|(item, key)| is_wanted(item, key) && exists(member.kind, item))
+                .filter(|(item, _)| registration::is_in_reach(member, &context, item))
+                .map(|(item, _)| item.clone())
                 .collect();
             if matching.is_empty() { Observed::Absent(began) } else { Observed::Seen(matching, began) }
         }
