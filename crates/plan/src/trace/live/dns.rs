@@ -117,11 +117,14 @@ impl Corrector<'_> {
 
     fn follow(&mut self, zone: &Zone) {
         let (declared, resolved) = (self.declared, self.live.resolve(zone, self.host));
-        let has_domain = self.facts.hosts.get(self.host).is_some_and(|named| !named.domains.is_empty());
+        let domains = self.facts.hosts.get(self.host).map_or(&[][..], |named| &named.domains);
+        let has_domain = !domains.is_empty();
+        // A dry run does not see the record that Cloudflare creates for a custom domain. A Pages domain gets none.
+        let is_unseen = self.live.is_predicted && domains.iter().any(|domain| domain.has_record);
         let has_balancers = self.live.balancers.contains_key(&zone.id);
         // Without the ID of a tunnel, nothing tells its address from another's.
         let lacks_id = declared.tunnels.iter().any(|through| self.facts.tunnel_id(&through.tunnel).is_none());
-        if has_domain && self.live.is_predicted || declared.is_balanced && !has_balancers || lacks_id {
+        if is_unseen || declared.is_balanced && !has_balancers || lacks_id {
             return;
         }
         if let Some(alias) = self.declared_alias(resolved) {

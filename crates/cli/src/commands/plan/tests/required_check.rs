@@ -286,3 +286,15 @@ fn a_destination_can_move_between_applications_but_not_be_shared() {
         }
     });
 }
+
+#[test]
+fn a_pages_domain_becomes_public_with_its_record_and_not_with_any_other() {
+    let domain = "projectRef: {name: docs}, name: docs.example.com";
+    let site = resource("PagesProject", "docs", "name: docs, productionBranch: main")
+        + &object(kinds::names::API_VERSION, "PagesDomain", "docs", domain);
+    installed(&site, async |world| {
+        gate(world, &[], &record("note", "type: TXT, content: hello")).await.passes(&["1 to create"]);
+        let own = record("docs", "type: CNAME, content: docs.pages.dev, proxied: true");
+        gate(world, &[], &own).await.fails(&["strangers would reach docs.example.com"]);
+    });
+}
