@@ -25,7 +25,7 @@ impl Build {
             }
             Self::Shipped => &["--profile=dist"],
             Self::Release => &["--release"],
-            Self::Debug => &[],
+            Self::Debug => &["--profile=test"],
         }
     }
 
