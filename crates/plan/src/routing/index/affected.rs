@@ -63,7 +63,7 @@ impl Index {
         for routed in &view.exposed {
             let is_own = routed.source.as_ref().is_none_or(|tunnel| tunnel == source);
             if is_own && routed.exposed.is_held() && routed.is_prepared() {
-                // Its rules are told apart from those of all other routes.
+                // Deciding which live rules belong to a held route needs all other routes.
                 return None;
             }
             if is_own || concerns(&routed.exposed) {
