@@ -19,6 +19,10 @@ fn apply(objects: impl IntoIterator<Item = Value>) -> String {
 
 /// Runs two scripts in a new world, and returns the Cloudflare calls of the second, apart from those of the registry.
 fn calls(options: &str, setup: &str, change: &str) -> u64 {
+    calls_and_registry_calls(options, setup, change).0
+}
+
+fn calls_and_registry_calls(options: &str, setup: &str, change: &str) -> (u64, u64) {
     let parse = |text: &str| Script::parse("crowd", Path::new("../../scenarios/ingress"), text).unwrap();
     let world =
         format!("world values=init connector=off host-check=100h registry=registry.example {options}");
@@ -34,7 +38,7 @@ fn calls(options: &str, setup: &str, change: &str) -> u64 {
         for step in &parse(change).steps {
             Box::pin(runner.step(step)).await.unwrap_or_else(|failure| panic!("{failure}"));
         }
-        cloudflare.log().total() - before
+        (cloudflare.log().total() - before, cloudflare.log().apart())
     });
     counted.unwrap()
 }
@@ -52,6 +56,17 @@ fn zones_of_one_domain_do_not_read_it_for_each_other() {
     assert!(all_new <= 4 * 50, "{all_new}");
     let one_more = apply([adopting_zone(99)]) + "advance 20s\nexpect zone/z99 Ready=True";
     assert_eq!(calls("", &zones(30), &one_more), calls("", &zones(3), &one_more));
+}
+
+#[test]
+fn resources_that_wait_for_the_registry_share_its_calls() {
+    let zones = (0..30).map(|number| {
+        resource("Zone", &format!("z{number}"), json!({ "name": format!("z{number}.example") }))
+    });
+    let change = format!("delete zone/*\n{REST}expect zone/z0 gone\nexpect zone/z29 gone");
+    let (_, registry) = calls_and_registry_calls("rate-limit=0", &(apply(zones) + REST), &change);
+    // By itself, each Zone would read the registry twice and write it once.
+    assert!((1..60).contains(&registry), "{registry}");
 }
 
 fn team(number: u64, path: &str) -> [Value; 3] {

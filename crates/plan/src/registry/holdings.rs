@@ -16,8 +16,8 @@ pub struct RegistryRequest {
     pub remove: Vec<Entry>,
     /// The `holder` and `name` of the resources that are being deleted, and give up all of their entries.
     pub release: Vec<(u64, u32)>,
-    /// The [`Entry::holder`] of routes whose entries `add` replaces.
-    pub replace: Option<u64>,
+    /// Each [`Entry::holder`] of routes whose entries `add` replaces.
+    pub replace: Vec<u64>,
 }
 
 impl RegistryRequest {
@@ -27,19 +27,20 @@ impl RegistryRequest {
         Self { is_fresh: true, ..Self::default() }
     }
 
-    /// Adds the request of another resource.
-    pub(crate) fn merge(&mut self, other: Self) {
+    /// Adds the request of another resource, tunnel or zone.
+    pub fn merge(&mut self, other: Self) {
         self.is_fresh |= other.is_fresh;
         self.add.extend(other.add);
         self.remove.extend(other.remove);
         self.release.extend(other.release);
+        self.replace.extend(other.replace);
     }
 
     /// Removes the entries that the request gives up from `known`, and adds the new ones.
     pub fn apply(&self, known: &mut BTreeSet<Entry>) {
         let (removed, released) = (BTreeSet::from_iter(&self.remove), BTreeSet::from_iter(&self.release));
         known.retain(|entry| {
-            Some(entry.holder) != self.replace
+            !self.replace.contains(&entry.holder)
                 && !removed.contains(entry)
                 && !released.contains(&entry.resource())
         });

@@ -1,8 +1,9 @@
 //! The I/O of the ownership registry, whose decisions are in `plan::registry`.
 //!
-//! Every read and write goes through [`Registrar::sync`], one at a time for each account. A reconcile calls it when `plan`
-//! asks for that. The registry's own unit, [`run`], calls it after changes and once a minute.
+//! Every read and write goes through `Registrar::sync_ledger`, one at a time for each account. A reconcile gets there when
+//! `plan` asks for that, and the registry's own unit, [`run`], after changes and once a minute.
 
+mod batch;
 pub(crate) mod client;
 mod ledger;
 mod registration;
@@ -18,9 +19,10 @@ use cf_api::budget::Class;
 use plan::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
 use plan::registry::{Cluster, Identity, Registry, RegistryRequest};
 use plan::{MemberId, NextCheck, failover};
-use tokio::sync::OnceCell;
+use tokio::sync::{OnceCell, OwnedMutexGuard};
 use tokio::time::Instant;
 
+use self::batch::Waiters;
 use self::client::Client;
 use self::ledger::{Ledger, Reading};
 use self::registration::LeaseClient;
@@ -39,6 +41,7 @@ pub struct Registrar {
     is_read_only: bool,
     identity: OnceCell<Identity>,
     ledgers: Mutex<BTreeMap<String, Arc<tokio::sync::Mutex<Ledger>>>>,
+    waiters: Mutex<BTreeMap<String, Waiters>>,
     tunnel_polls: tokio::sync::Mutex<BTreeMap<String, TunnelPoll>>,
     /// The registries as last seen, by account ID. Reading one never waits for a request.
     seen: Mutex<BTreeMap<String, Arc<Registry>>>,
@@ -50,8 +53,8 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl Registrar {
     pub(crate) fn new(config: RegistryConfig, is_read_only: bool) -> Self {
-        let (identity, ledgers, tunnel_polls, seen) = Default::default();
-        Self { config, is_read_only, identity, ledgers, tunnel_polls, seen }
+        let (identity, ledgers, waiters, tunnel_polls, seen) = Default::default();
+        Self { config, is_read_only, identity, ledgers, waiters, tunnel_polls, seen }
     }
 
     /// Returns the name of the zone that has an account's registry.
@@ -81,33 +84,42 @@ impl Registrar {
         request: &RegistryRequest,
         time: &ReconcileTimer,
     ) -> Arc<Registry> {
-        let asked = Instant::now();
+        let waiter = lock(&self.waiters).entry(account.to_owned()).or_default().join(request.clone());
+        let mut ledger = self.ledger(account, time).await;
+        if let Some(registry) = waiter.answer.get() {
+            return Arc::clone(registry);
+        }
+        let batch = lock(&self.waiters).entry(account.to_owned()).or_default().take(&waiter);
         // A dry run writes nothing, so one read serves all of it.
-        let is_current = |read| !request.is_fresh || read > asked || context.effects.overlay().is_some();
+        let is_current = |read| batch.accepts_read(read) || context.effects.overlay().is_some();
         let reading = |ledger: &Ledger| match ledger.read.is_some_and(is_current) {
             true => Reading::Nothing,
             false => Reading::Everything,
         };
-        self.sync_reading(context, account, request, reading, time).await
+        let registry = self.sync_ledger(context, (account, &mut ledger), &batch.request, reading, time).await;
+        batch.answer(&registry);
+        registry
+    }
+
+    /// Waits until no other reconcile uses an account's registry.
+    async fn ledger(&self, account: &str, time: &ReconcileTimer) -> OwnedMutexGuard<Ledger> {
+        let ledger = Arc::clone(lock(&self.ledgers).entry(account.to_owned()).or_default());
+        if let Ok(ledger) = Arc::clone(&ledger).try_lock_owned() {
+            return ledger;
+        }
+        let _waiting = time.waiting();
+        ledger.lock_owned().await
     }
 
     /// Like [`Self::sync`]. `reading` says how much must be read even if nothing is written.
-    async fn sync_reading(
+    async fn sync_ledger(
         &self,
         context: &Context,
-        account: &str,
+        (account, ledger): (&str, &mut Ledger),
         request: &RegistryRequest,
         reading: impl FnOnce(&Ledger) -> Reading,
         time: &ReconcileTimer,
     ) -> Arc<Registry> {
-        let ledger = Arc::clone(lock(&self.ledgers).entry(account.to_owned()).or_default());
-        let mut ledger = match ledger.try_lock() {
-            Ok(ledger) => ledger,
-            Err(_) => {
-                let _waiting = time.waiting();
-                ledger.lock().await
-            }
-        };
         let before = lock(&self.seen).get(account).cloned().unwrap_or_default();
         let mut registry = Registry {
             account: account.to_owned(),
@@ -121,11 +133,10 @@ impl Registrar {
         }
         let (kubernetes, timeout) = (&context.sender.kubernetes, context.sender.kubernetes_timeout);
         let lease = LeaseClient { kubernetes, lease: &self.config.lease, timeout };
-        match Box::pin(self.identify(lease, &mut ledger, &mut registry)).await {
+        match Box::pin(self.identify(lease, ledger, &mut registry)).await {
             Ok(()) => {
-                let reading = reading(&ledger);
-                Box::pin(update((context, lease), (&mut ledger, &mut registry), request, reading, time))
-                    .await;
+                let reading = reading(ledger);
+                Box::pin(update((context, lease), (ledger, &mut registry), request, reading, time)).await;
             }
             Err(why) => registry.unread = Some(why),
         }
@@ -284,8 +295,10 @@ pub(crate) async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requ
                 }
             };
             let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
+            let (mut ledger, request) = (registrar.ledger(account, &time).await, RegistryRequest::default());
             let registry =
-                registrar.sync_reading(context, account, &RegistryRequest::default(), reading, &time).await;
+                registrar.sync_ledger(context, (account, &mut ledger), &request, reading, &time).await;
+            drop(ledger);
             is_polled |= registry.has_peers() || (registry.unread.is_none() && registry.unwritten.is_none());
             if registry.identity.fails_over && registry.unread.is_some() {
                 let interval =

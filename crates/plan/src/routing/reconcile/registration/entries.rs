@@ -26,6 +26,6 @@ pub(super) fn register(
     if !needs_read && listed.eq(BTreeSet::from_iter(&entries)) {
         return Ok(());
     }
-    let request = RegistryRequest { add: entries, replace: Some(holder), ..RegistryRequest::fresh() };
+    let request = RegistryRequest { add: entries, replace: vec![holder], ..RegistryRequest::fresh() };
     answers.registry(&cached.account, RegistryStage::Written, request).map(drop)
 }
