@@ -104,7 +104,8 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
             // them.
             if seen.claim.is_some() || cache.is_ready(&parent) {
                 for beside in peers(cache, &parent).chain([parent.clone()]) {
-                    woken.extend(cache.unready_children(beside.kind, &beside.key).cloned());
+                    let siblings = cache.unready_children(beside.kind, &beside.key);
+                    woken.extend(siblings.filter(|sibling| !awaits_own_children(cache, sibling)).cloned());
                 }
             }
             woken.extend(cache.is_going(&parent).then_some(parent));
@@ -151,6 +152,12 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         queue.add(&unit_of(cache, &change.member), change.member.clone(), Class::Urgent, now);
     }
     added
+}
+
+/// Returns true if a resource's deletion waits for resources that refer to it. Each of them wakes it as it goes, so its siblings
+/// need not. Otherwise each of many deleted Zones would reconcile all that still have a record.
+fn awaits_own_children(cache: &Cache, member: &MemberId) -> bool {
+    cache.is_going(member) && cache.children(member.kind, &member.key).any(|child| cache.is_going(child))
 }
 
 /// Returns what a resource refers to other than its parent, directly or not, such as the policies of an application and

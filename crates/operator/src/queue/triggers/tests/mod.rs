@@ -148,6 +148,24 @@ fn a_child_that_goes_wakes_a_parent_whose_deletion_waited_for_it() {
 }
 
 #[test]
+fn a_sibling_does_not_wake_a_deletion_that_waits_for_its_own_children() {
+    let deleted = json!({"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}});
+    for (are_records_deleted, expected) in [(true, &[][..]), (false, &["Zone default/z: z"])] {
+        let (mut tree, sibling) = (Tree::new(), member("Zone", "default", "other"));
+        let spec = json!({"name": "example.org", "accountRef": {"name": "main"}});
+        tree.put("Zone", &object("default", "other", &spec), Source::Watch);
+        tree.change(&sibling, &ready(), true);
+        tree.change(&zone(), &deleted, false);
+        if are_records_deleted {
+            tree.change(&member("DNSRecord", "default", "a"), &deleted, false);
+        }
+        tree.woken();
+        tree.delete(&sibling);
+        assert_eq!(tree.woken(), expected);
+    }
+}
+
+#[test]
 fn an_edit_that_was_carried_out_wakes_who_may_want_what_the_object_was() {
     let mut tree = Tree::new();
     tree.change(&zone(), &ready(), true);
