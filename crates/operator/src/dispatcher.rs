@@ -19,7 +19,7 @@ use tracing::Instrument;
 
 use crate::leader::Lease;
 use crate::limits::{PARKED_MAX, URGENT_PLACES};
-use crate::queue::{Requeue, Slice, is_urgent, triggers};
+use crate::queue::{Lane, Requeue, Slice, limited_kind, triggers};
 use crate::reconcile::{self, Context, panicked, registry};
 use crate::routing;
 use crate::state::{Shared, State};
@@ -140,18 +140,6 @@ impl Dispatcher {
     }
 }
 
-/// Returns the kind whose concurrency limit a unit counts towards. A member outside its group does not count: it has no
-/// parent yet and makes no calls.
-fn limited_kind(unit: &UnitKey) -> Option<&'static str> {
-    match unit {
-        UnitKey::Object(member) => {
-            (kinds::kind(member.kind)?.grouping == Grouping::Object).then_some(member.kind)
-        }
-        UnitKey::Children { kind, .. } | UnitKey::Phase { kind, .. } => Some(kind),
-        UnitKey::Projection { .. } => None,
-    }
-}
-
 /// Which units may start.
 #[derive(Clone, Copy)]
 pub(crate) enum Room {
@@ -165,11 +153,11 @@ pub(crate) enum Room {
 pub(crate) fn next_slice(state: &mut State, later: Duration, room: Room, now: Instant) -> Option<Slice> {
     loop {
         let running = |kind| state.running.get(kind).copied().unwrap_or_default();
-        let has_room = |unit: &UnitKey| match room {
-            Room::PerKind(limit) => limited_kind(unit).is_none_or(|kind| running(kind) < limit),
-            Room::OnlyUrgent => false,
-        };
-        let mut slice = state.queue.take_where(|class, unit| is_urgent(class, unit) || has_room(unit))?;
+        let mut slice = state.queue.take_where(|lane| match (lane, room) {
+            (Lane::Urgent, _) | (Lane::Other, Room::PerKind(_)) => true,
+            (Lane::Kind(kind), Room::PerKind(limit)) => running(kind) < limit,
+            (_, Room::OnlyUrgent) => false,
+        })?;
         let is_ready = match slice.unit {
             // It keeps its entries for as long as the caches are incomplete.
             UnitKey::Projection { of: Projection::Registry, .. } => true,

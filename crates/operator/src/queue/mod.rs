@@ -14,10 +14,10 @@ mod depth;
 mod detached;
 mod due;
 mod entries;
+mod ready;
 mod retries;
 mod schedule;
 pub mod triggers;
-mod urgent;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -29,8 +29,10 @@ use tokio::time::Instant;
 
 pub use self::due::{Depth, Due, Requeue, RequeueCause, Slice};
 use self::entries::{MemberState, Timer, Unit, is_batched, place_of};
+pub use self::ready::Lane;
+use self::ready::Ready;
+pub(crate) use self::ready::limited_kind;
 use self::schedule::{Schedule, Schedules};
-pub(crate) use self::urgent::is_urgent;
 use crate::limits::{SCHEDULES_SLACK, SLICE_FULL, SLICE_MAX};
 use crate::timings::{Timings, doubled};
 
@@ -44,7 +46,7 @@ pub struct Queue {
     seed: u64,
     /// Boxed, because a B-tree's nodes are about half empty, and each route is a unit.
     units: BTreeMap<UnitKey, Box<Unit>>,
-    ready: BTreeMap<(Class, u64), UnitKey>,
+    ready: Ready,
     timers: BTreeMap<(Instant, u64), Timer>,
     members: BTreeMap<MemberId, MemberState>,
     running: BTreeMap<MemberId, Arc<UnitKey>>,
@@ -64,7 +66,7 @@ impl Queue {
     pub fn new(timings: Timings, seed: u64, drift_interval: Option<Duration>) -> Self {
         Self {
             units: BTreeMap::new(),
-            ready: BTreeMap::new(),
+            ready: Ready::default(),
             timers: BTreeMap::new(),
             members: BTreeMap::new(),
             running: BTreeMap::new(),
@@ -143,13 +145,13 @@ impl Queue {
     /// Dequeues the next unit that can run and marks it as running. The slice has at most [`SLICE_MAX`] members, chosen
     /// by budget class and then by waiting time.
     pub fn take(&mut self) -> Option<Slice> {
-        self.take_where(|_, _| true)
+        self.take_where(|_| true)
     }
 
-    /// Like [`Self::take`], but skips the units that `may_run` rejects. They keep their place.
-    pub fn take_where(&mut self, may_run: impl Fn(Class, &UnitKey) -> bool) -> Option<Slice> {
+    /// Like [`Self::take`], but skips the lanes that are not open. Their units keep their place.
+    pub fn take_where(&mut self, is_open: impl Fn(Lane) -> bool) -> Option<Slice> {
         loop {
-            let (_, key) = self.ready.extract_if(.., |(class, _), key| may_run(*class, key)).next()?;
+            let key = self.ready.pop(&is_open)?;
             let Some(unit) = self.units.get_mut(&key) else { continue };
             unit.ready = None;
             if let Some(waiting) = place_of(&key).and_then(|place| self.places.get_mut(&place)) {
@@ -281,6 +283,11 @@ impl Queue {
             || place_of(key).and_then(|place| self.places.get(&place)).is_some_and(|it| !it.is_empty())
     }
 
+    /// Returns true if an urgent member of the unit is due.
+    pub(crate) fn has_urgent(&self, key: &UnitKey) -> bool {
+        self.units.get(key).is_some_and(|unit| unit.due.iter().any(|(_, due)| due.class == Class::Urgent))
+    }
+
     /// Returns true if a member is being reconciled.
     #[must_use]
     pub fn is_running(&self, member: &MemberId) -> bool {
@@ -357,11 +364,11 @@ impl Queue {
             Some((ready, _)) if ready <= class => {}
             place => {
                 if let Some(place) = place {
-                    self.ready.remove(&place);
+                    self.ready.remove(place, key);
                 }
                 self.counter += 1;
                 unit.ready = Some((class, self.counter));
-                self.ready.insert((class, self.counter), key.clone());
+                self.ready.insert((class, self.counter), key);
             }
         }
     }

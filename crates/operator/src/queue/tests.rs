@@ -44,6 +44,22 @@ fn run(queue: &mut Queue, unit: &UnitKey, again: Requeue, now: Instant) -> Vec<S
 }
 
 #[test]
+fn a_closed_lane_is_asked_once_and_keeps_its_order() {
+    let (mut queue, now) = (queue(), Instant::now());
+    for (kind, name) in [("Zone", "a"), ("Zone", "b"), ("Tunnel", "c"), ("Zone", "d"), ("Tunnel", "e")] {
+        let member = MemberId { kind, key: Key::new("default", name) };
+        queue.add(&UnitKey::Object(member.clone()), member, Class::User, now);
+    }
+    let asked = std::cell::Cell::new(0);
+    let without_zones = |lane| {
+        asked.set(asked.get() + 1);
+        lane != Lane::Kind("Zone")
+    };
+    assert_eq!((names(queue.take_where(without_zones)), asked.get()), (vec!["c".to_owned()], 2));
+    assert_eq!(Vec::from_iter((0..4).flat_map(|_| names(queue.take()))), ["a", "b", "d", "e"]);
+}
+
+#[test]
 fn what_becomes_due_during_a_run_leads_to_exactly_one_more() {
     let (mut queue, now) = (queue(), Instant::now());
     let unit = alone("a");
