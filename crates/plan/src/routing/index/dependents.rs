@@ -62,7 +62,7 @@ impl Index {
         let Some(served) = self.of(source) else { return Vec::new() };
         let is_its = |one: &&Routed| {
             self.may_use(view, one, source)
-                || self.previous_tunnel(&one.exposed, one.source.as_ref()) == Some(source)
+                || served.ours().is_some_and(|tunnel| one.exposed.was_served_through(&tunnel.id))
         };
         let exposed = view.exposed.iter().filter(is_its).filter(|one| one.is_prepared());
         // A released route may still have rules or records there.

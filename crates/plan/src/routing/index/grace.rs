@@ -23,19 +23,19 @@ use crate::routing::source::gateway::{GATEWAYS, ROUTES};
 
 impl Index {
     fn is_in_grace(&self, from: &RouteSource, object: &Resource) -> bool {
-        let is_over = |key: RouteKey| {
-            self.memory
-                .reported
-                .get(&key)
-                .is_some_and(|it| it.uid == object.metadata.uid && it.grace == Grace::Over)
-        };
         // An HTTPRoute that has only inherited the deletion of its Gateway has had the Gateway's grace period.
         object.is_deleting()
             && !self.settings.rename_grace.is_zero()
             && from.route.role != Role::Class
             && from.is_prepared(object, &self.settings.config.sources)
             && self.is_deleted(&from.key(object.key()))
-            && !is_over(from.key(object.key()))
+            && self.uid_past_grace(&from.key(object.key())) != Some(&object.metadata.uid)
+    }
+
+    /// The UID of the route with this key, if its grace period is over.
+    pub(super) fn uid_past_grace(&self, route: &RouteKey) -> Option<&String> {
+        let reported = self.memory.reported.get(route)?;
+        (reported.grace == Grace::Over).then_some(&reported.uid)
     }
 
     /// Returns a deleted route as it is served in its grace period: as the youngest, so that a successor takes precedence.

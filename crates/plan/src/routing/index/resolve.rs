@@ -11,10 +11,10 @@ use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
 use super::store::{Resolved, Row};
-use super::view::{Routed, RoutingView};
+use super::view::RoutingView;
 use super::{Index, ManagedTunnel, TunnelSource};
 use crate::dns::{AllowedNamespaces, tunnel_target};
-use crate::model::Lookup;
+use crate::model::{Lookup, RouteKey};
 use crate::protective::NAMESPACE_DELETED;
 use crate::protective::on_class;
 use crate::routing::model::{
@@ -60,8 +60,8 @@ impl Index {
         self.collect(rows, None)
     }
 
-    /// Hashes all that [`RoutingView::add`] reads for a route that selects a tunnel and is not being deleted, except
-    /// the route itself, its Services, its tunnels and the flags that never change.
+    /// Hashes all that [`RoutingView::add`] reads for a route that selects a tunnel, except the route itself, its grace
+    /// period, its Services, its tunnels and the flags that never change.
     fn shared_inputs(&self) -> DefaultHasher {
         let settings = (self.is_unsaid(), self.settings.replaced_rules.as_ref().map(Arc::as_ptr));
         let mut hasher = DefaultHasher::new();
@@ -132,41 +132,41 @@ impl Index {
         let by_address =
             BTreeMap::from_iter(addresses.map(|(source, address)| (address.clone(), source.clone())));
         // A route reads only the tunnel of its class, and the one that its status names.
-        let inputs = |row: &Row, routed: Option<&Routed>, class_tunnel: Option<&Key>| {
+        let inputs = |route: &RouteKey, row: &Row, resolved: &Resolved| {
             let mut hasher = shared.clone()?;
             for key in &row.services {
                 self.row(SERVICE.kind, key).map(|row| row.changed).hash(&mut hasher);
             }
-            let wanted = match class_tunnel {
+            let wanted = match &resolved.class_tunnel {
                 Some(key) => self.watched.leads.as_ref().map(|leads| leads.get(key)),
                 None => Some(Some(&TunnelSource::Default)),
             };
-            let previous = routed.and_then(|routed| by_address.get(routed.exposed.address.as_ref()?));
+            let previous =
+                resolved.routed.as_ref().and_then(|routed| by_address.get(routed.exposed.address.as_ref()?));
             (wanted, wanted.flatten().map(|source| tunnels.get(source)), previous).hash(&mut hasher);
+            if row.is_deleting {
+                self.uid_past_grace(route).hash(&mut hasher);
+            }
             Some(hasher.finish())
         };
         for (from, key, row) in rows {
-            let (mut last, start) = (row.resolved.borrow_mut(), view.exposed.len());
+            let (route, mut last) = (from.key(key.clone()), row.resolved.borrow_mut());
             if let Some(last) = last.as_ref()
                 && last.inputs.is_some()
-                && last.inputs == inputs(row, last.routed.as_ref(), last.class_tunnel.as_ref())
+                && last.inputs == inputs(&route, row, last)
             {
-                view.exposed.extend(last.routed.clone());
-                view.class_tunnels.extend(last.class_tunnel.clone().map(|it| (from.key(key.clone()), it)));
+                view.extend(&route, last);
                 continue;
             }
-            let is_reusable = self.resolve(from, key, row, &mut view);
-            if shared.is_some() && view.exposed.len() <= start + 1 {
-                let routed = view.exposed.get_mut(start).map(|routed| {
-                    // Running reconciles share an unchanged result, because a copy for each would take most of the memory.
-                    let unchanged = last.take().and_then(|last| last.routed).filter(|last| last == routed);
-                    unchanged.into_iter().for_each(|it| *routed = it);
-                    routed.clone()
-                });
-                let class_tunnel = view.class_tunnels.get(&from.key(key.clone())).cloned();
-                let inputs =
-                    if is_reusable { inputs(row, routed.as_ref(), class_tunnel.as_ref()) } else { None };
-                *last = Some(Resolved { inputs, routed, class_tunnel });
+            let (mut resolved, is_reusable) = self.resolve(from, &route, row);
+            // Running reconciles share an unchanged result, because a copy for each would take most of the memory.
+            if let Some(last) = last.as_ref().filter(|last| last.routed == resolved.routed) {
+                resolved.routed.clone_from(&last.routed);
+            }
+            view.extend(&route, &resolved);
+            if shared.is_some() {
+                resolved.inputs = if is_reusable { inputs(&route, row, &resolved) } else { None };
+                *last = Some(resolved);
             }
         }
         let served = view.exposed.iter().filter(|one| one.exposed.standing == RouteState::Served);
@@ -177,47 +177,43 @@ impl Index {
         Some(view)
     }
 
-    /// Adds a route to a view. Returns whether a [`Resolved`] can stand for the result.
-    fn resolve(&self, from: &RouteSource, key: &Key, row: &Row, view: &mut RoutingView) -> bool {
-        let (key, mut object) = (from.key(key.clone()), row.object());
+    /// Returns what a route adds to a view, and whether the digest in [`Self::collect`] covers all that this depends on.
+    fn resolve(&self, from: &RouteSource, route: &RouteKey, row: &Row) -> (Resolved, bool) {
+        let (mut part, mut object, mut class_tunnel) = (RoutingView::default(), row.object(), None);
         let assignments = (from.select)(&object, &self.watched.topology);
-        let (start, others) = (view.exposed.len(), view.apart.len() + view.unrouted.len());
-        let mut is_deleting = false;
         self.with_inputs([row].into_iter(), |inputs| {
             for assignment in &assignments {
                 let own = (!assignment.parents.is_empty()).then(|| object.metadata.clone());
                 self.inherit(from, &mut object, assignment);
-                is_deleting |= object.is_deleting();
                 if let Selection::Tunnel(tunnel) = &assignment.selection {
-                    view.class_tunnels.insert(key.clone(), tunnel.clone());
+                    class_tunnel = Some(tunnel.clone());
                 }
-                view.add(from, &object, assignment, self, inputs);
-                view.grants.extend(AllowedNamespaces::of(&object).map(|list| (key.clone(), list)));
+                part.add(from, &object, assignment, self, inputs);
+                part.grants.extend(AllowedNamespaces::of(&object).map(|list| (route.clone(), list)));
                 if let Some(own) = own {
                     object.metadata = own;
                 }
             }
         });
-        let is_routed = view.exposed.len() > start
-            && matches!(
-                &assignments[..],
-                [Assignment { selection: Selection::Tunnel(_) | Selection::DefaultTunnel, .. }]
-            );
-        let is_foreign = !row.is_prepared && assignments.iter().all(|it| it.selection == Selection::Foreign);
-        let mut is_reusable = from.route.role == Role::Route
-            && !is_deleting
-            && (is_routed || is_foreign)
-            && others == view.apart.len() + view.unrouted.len()
-            && !view.grants.contains_key(&key)
-            && view.left_for_other_controller.is_empty();
-        for exposed in view.exposed.iter_mut().skip(start).map(|one| Arc::make_mut(&mut one.exposed)) {
+        for exposed in part.exposed.iter_mut().map(|one| Arc::make_mut(&mut one.exposed)) {
             if exposed.is_held() {
                 exposed.known_rules.clone_from(&self.settings.replaced_rules);
             }
             self.settings.config.domains.restrict(exposed);
-            is_reusable &= exposed.awaited_hosts.is_empty() && exposed.withdrawn_hosts.is_empty();
         }
-        is_reusable
+        let is_covered = match &assignments[..] {
+            [Assignment { selection: Selection::Tunnel(_) | Selection::ClassMissing, .. }] => true,
+            // Without a default tunnel, any tunnel may turn out to have served the route.
+            [Assignment { selection: Selection::DefaultTunnel, .. }] => !part.exposed.is_empty(),
+            all => !row.is_prepared && all.iter().all(|one| one.selection == Selection::Foreign),
+        };
+        let is_reusable = is_covered
+            && from.route.role == Role::Route
+            && part.awaited.is_empty()
+            && part.withdrawn.is_empty();
+        let routed = if part.exposed.len() == 1 { part.exposed.pop() } else { None };
+        let rest = (part != RoutingView::default()).then(|| Box::new(part));
+        (Resolved { inputs: None, routed, class_tunnel, rest }, is_reusable)
     }
 
     /// Runs a function with what sources need to resolve these routes.
@@ -263,6 +259,26 @@ impl Index {
         if labels.is_some_and(|labels| labels.contains_key(NAMESPACE_DELETED)) {
             annotations::retain_if_invalid(&mut object.metadata);
         }
+    }
+}
+
+impl RoutingView {
+    /// Adds one route. The fields that [`Self::add`] does not set come from all routes together.
+    fn extend(&mut self, route: &RouteKey, resolved: &Resolved) {
+        self.exposed.extend(resolved.routed.clone());
+        self.class_tunnels.extend(resolved.class_tunnel.clone().map(|tunnel| (route.clone(), tunnel)));
+        let Some(rest) = resolved.rest.as_deref().cloned() else { return };
+        self.exposed.extend(rest.exposed);
+        self.apart.extend(rest.apart);
+        self.released.extend(rest.released);
+        self.deleted.extend(rest.deleted);
+        self.unrouted.extend(rest.unrouted);
+        self.retained.extend(rest.retained);
+        self.withdrawn.extend(rest.withdrawn);
+        self.awaited.extend(rest.awaited);
+        self.grants.extend(rest.grants);
+        self.is_class_gone |= rest.is_class_gone;
+        self.left_for_other_controller.extend(rest.left_for_other_controller);
     }
 }
 

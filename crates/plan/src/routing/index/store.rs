@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use kinds::{Key, Resource};
 
-use super::view::Routed;
+use super::view::{Routed, RoutingView};
 use crate::model::version::{Source, is_newer};
 use crate::routing::model::{Required, SERVICE, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
@@ -45,11 +45,13 @@ pub(crate) struct Row {
 /// What a version of a route was last resolved to.
 #[derive(Clone, Debug)]
 pub(crate) struct Resolved {
-    /// The digest of its other inputs. `None` if it has inputs that the digest does not cover, or adds more to a view.
+    /// The digest of its other inputs. `None` if it has inputs that the digest does not cover.
     pub(super) inputs: Option<u64>,
-    /// `None` if the route is that of another controller.
+    /// `None` unless the route is served or held exactly once.
     pub(super) routed: Option<Routed>,
     pub(super) class_tunnel: Option<Key>,
+    /// What else it adds to a view. Most routes add nothing, and then take no memory for it.
+    pub(super) rest: Option<Box<RoutingView>>,
 }
 
 impl Row {
