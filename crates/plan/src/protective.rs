@@ -184,6 +184,7 @@ fn recognized((field, key, value): (&'static str, &str, &str), holder: Option<(&
     if key.ends_with("-id")
         || key.contains("kubernetes.io/")
         || [names::CREATING, names::ADOPTED, names::RECONCILE_AT, names::SPEC_STAMP].contains(&key)
+        || key == names::DELETION_POLICY && value == "delete"
         || key == names::ADOPTION_POLICY && ["adopt", "adopt-or-create"].contains(&value)
     {
         return Vec::new();
@@ -210,7 +211,8 @@ pub(crate) fn name_of(key: &str) -> Option<(String, bool)> {
         let name = all.strip_prefix("kflaredev").or_else(|| all.strip_prefix("kflare"));
         return Some((name.unwrap_or(&all).to_owned(), name.is_some()));
     };
-    let is_ours = resembles(&letters(prefix), &["kflaredev"])
+    let is_ours = prefix == names::GROUP
+        || resembles(&letters(prefix), &["kflaredev"])
         || prefix.split(['.', '-']).any(|word| resembles(&letters(word), &["kflare", "cloudflare"]));
     is_ours.then(|| (letters(name), true))
 }
@@ -228,7 +230,7 @@ pub(crate) fn resembles(text: &str, words: &[&str]) -> bool {
         word.len().abs_diff(text.len()) <= typos
             && has_letters(text, word)
             && has_letters(word, text)
-            && strsim::osa_distance(text, word) <= typos
+            && (text == *word || strsim::osa_distance(text, word) <= typos)
     })
 }
 
