@@ -1,6 +1,6 @@
 //! Closes a route that relies on another controller to keep visitors out.
 
-use kinds::names::{ACCESS, PUBLIC};
+use kinds::names::{LOGIN, PUBLIC};
 use kinds::resource::Meta;
 
 use super::foreign;
@@ -20,8 +20,8 @@ pub(in crate::routing) fn keys(route: &Meta) -> Vec<&str> {
 pub(super) fn withhold(exposed: &mut Exposed, route: &Meta) {
     let Some(key) = keys(route).first().copied() else { return };
     let text = format!(
-        "requests return 503, because kflare cannot enforce annotation {key}; set annotation {ACCESS} to the name of an \
-         AccessApplication, or {PUBLIC} to \"true\" if anyone may reach the Service"
+        "requests return 503, because kflare cannot enforce annotation {key}; set annotation {LOGIN} to the people who \
+         may enter, or {PUBLIC} to \"true\" if anyone may reach the Service"
     );
     exposed.withheld.push((None, Some(warning(Scope::All, text))));
     exposed.has_added_restriction = route.annotations.contains_key(ADDED);
