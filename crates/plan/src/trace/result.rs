@@ -228,6 +228,12 @@ impl Trace {
         self.login_gap.is_some()
     }
 
+    /// The link of the Worker that answers in place of the origin or the tunnel.
+    #[must_use]
+    pub fn answering_worker(&self) -> Option<&Link> {
+        self.links.iter().rfind(|link| link.step == Step::Worker && self.end == End::Worker)
+    }
+
     /// Whether the requests for its own hostname must pass Access.
     pub(super) fn own_access(&self) -> Access {
         self.login_gap.as_ref().map_or(self.access, |gap| gap.own_access)

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use harness::world::World;
 use kinds::Reason;
 use plan::model::finding::Step;
-use plan::trace::{Access, Host, State, follow};
+use plan::trace::{Access, Host, State, Trace, follow};
 
 use super::row::{Row, WITHOUT_PODS};
 use crate::output::{Cell, Page, TableStyle, Tone, lines, terminal};
@@ -45,7 +45,8 @@ pub(super) fn hosts(world: &World) -> Vec<HostRow> {
 fn ranked(host: &Host) -> ([bool; 5], HostRow) {
     let root = host.paths.iter().find(|trace| trace.path == "/").or(host.paths.first());
     let links = root.map_or(&[][..], |trace| &trace.links);
-    let last = links.iter().rfind(|link| link.step >= Step::Service).or(links.last());
+    let backend = links.iter().rfind(|link| link.step >= Step::Service);
+    let last = root.and_then(Trace::answering_worker).or(backend).or(links.last());
     // The sandbox's zones are pending, which says nothing about a real one.
     let mut others = host.paths.iter().flat_map(|trace| &trace.links).filter(|link| link.step != Step::Zone);
     let has_warning = !host.advice.is_empty() || others.any(|link| link.health.state == State::Warning);
