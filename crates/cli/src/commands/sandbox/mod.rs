@@ -18,6 +18,7 @@ mod screen;
 mod seeds;
 pub(crate) mod session;
 mod setup;
+mod stand_ins;
 mod summary;
 mod welcome;
 

@@ -104,11 +104,9 @@ impl Row {
         if names().any(|known| known == name) {
             return None;
         }
-        let advice = match kinds::spelling::nearest(name, names()) {
+        let advice = match kinds::spelling::nearest(name, names().chain([CHART_CLASS])) {
+            _ if name == CHART_CLASS => "the sandbox supplies it only if a file of -f names it".to_owned(),
             Some(meant) => format!("did you mean {meant}?"),
-            None if name == CHART_CLASS => {
-                "the sandbox installs no chart, so see docs/sandbox.md#test-your-own-manifests".to_owned()
-            }
             None => return None,
         };
         let message = format!("IngressClass {name} does not exist; {advice}");

@@ -9,6 +9,7 @@ use sandbox::cloudflare::Plan;
 use sandbox::kubernetes::ApiServer;
 use serde_json::json;
 
+use super::stand_ins::StandIns;
 use super::{copied, registration};
 use crate::manifest::{self, Manifest, ValidationError, skipped, validation};
 use crate::output::progress::Progress;
@@ -38,13 +39,20 @@ pub(super) fn samples(is_demo: bool) -> anyhow::Result<Vec<Manifest>> {
 pub(super) fn load(
     world: &World,
     manifests: &mut Vec<Manifest>,
-    plan: Plan,
+    (plan, has_operator): (Plan, bool),
     progress: &Progress,
 ) -> anyhow::Result<Vec<String>> {
     let ours = manifests.iter().filter(|manifest| validation::is_ours(manifest));
     let mut notes: Vec<String> = ours.flat_map(Manifest::notes).collect();
     notes.extend(copied::reset(manifests));
+    // An operator that the user starts has its own flags in place of the chart's.
+    let stand_ins = if has_operator { StandIns::of(manifests)? } else { StandIns::default() };
+    notes.extend(stand_ins.note());
+    manifests.splice(..0, stand_ins.manifests);
     registration::register(&world.cloudflare, manifests, plan);
+    for zone in &stand_ins.zones {
+        world.cloudflare.activate_zone(&world.cloudflare.add_zone(&stand_ins.account, zone, plan));
+    }
     registration::replace_placeholder(manifests);
     notes.extend(skipped::note(&apply(world, manifests, progress)?));
     assign_addresses(world);

@@ -71,7 +71,9 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
         let progress = Progress::begin("starting the simulated APIs");
         let world = World::starting_at(operator::clock::now(), options)
             .context("cannot set up the simulated cluster")?;
-        for note in setup::load(&world, &mut manifests, arguments.plan.into(), &progress)? {
+        for note in
+            setup::load(&world, &mut manifests, (arguments.plan.into(), !arguments.no_operator), &progress)?
+        {
             progress.suspend(|| crate::output::tell(&format!("Note: {}.\n", terminal::harmless(&note))));
         }
         if arguments.no_operator {

@@ -61,7 +61,7 @@ fn resources_copied_from_a_cluster_become_ready_and_unknown_kinds_are_skipped() 
     let run = async |text: &str| {
         let mut world = world();
         let mut manifests = manifest::parse("own.yaml", text).unwrap();
-        let notes = setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
+        let notes = setup::load(&world, &mut manifests, (Plan::Free, true), &Progress::default()).unwrap();
         world.start();
         world.settle().await;
         assert_eq!((row::all(&world).len(), verdict(&row::all(&world)).is_ok()), (3, true), "{text}");
@@ -130,6 +130,11 @@ fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
         let lines = screen.lines((80, 21), false);
         assert!(lines.len() <= 21 && lines.iter().all(|line| line.chars().count() < 80), "{lines:#?}");
         assert!(lines[1].contains("behind Access") && lines[lines.len() - 3] == "Settled", "{lines:#?}");
+        let all = screen.lines((120, 60), false);
+        assert!(
+            all.iter().any(|line| line.contains("hello.example.com") && line.contains("Worker ")),
+            "{all:#?}"
+        );
         let secret = "replace-with-a-random-key";
         assert!(world.cloudflare.objects().iter().any(|object| object.json.to_string().contains(secret)));
         let tables = inventory::tables(&world.cloudflare, TableStyle::default()).join("\n");
@@ -138,6 +143,78 @@ fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
         }
     })
     .unwrap();
+}
+
+/// Returns the notes and the error of `--once` for these manifests.
+fn once(text: &str) -> (Vec<String>, Option<String>) {
+    let run = simulate(async {
+        let mut world = World::new(options(1)).unwrap();
+        let mut manifests = manifest::parse("own.yaml", text).unwrap();
+        let notes = setup::load(&world, &mut manifests, (Plan::Free, true), &Progress::default()).unwrap();
+        world.start();
+        world.settle().await;
+        (notes, row::all(&world))
+    });
+    let (notes, rows) = run.unwrap();
+    assert!(!rows.is_empty(), "{text}");
+    (notes, verdict(&rows).err().map(|error| error.to_string()))
+}
+
+/// Returns a Service for each backend of the Ingresses in a text.
+fn backends(text: &str) -> String {
+    let mut services = std::collections::BTreeSet::new();
+    for Manifest { object, .. } in manifest::parse("own.yaml", text).unwrap() {
+        let namespace = object["metadata"]["namespace"].as_str().unwrap_or("default");
+        for rule in kinds::json::items(&object["spec"], "rules") {
+            for path in kinds::json::items(&rule["http"], "paths") {
+                let backend = &path["backend"]["service"];
+                let metadata = json!({ "name": backend["name"], "namespace": namespace });
+                let spec = json!({ "ports": [{ "port": backend["port"]["number"] }] });
+                let service =
+                    json!({ "apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec });
+                services.insert(format!("\n---\n{service}"));
+            }
+        }
+    }
+    services.into_iter().collect()
+}
+
+#[test]
+fn the_quick_start_and_each_recipe_pass_with_their_services_alone() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let page = std::fs::read_to_string(root.join("docs/quick-start.md")).unwrap();
+    let blocks = page.split("<<EOF\n").skip(1).map(|rest| rest.split("\nEOF\n").next().unwrap());
+    let mut texts = vec![Vec::from_iter(blocks).join("\n---\n")];
+    for recipe in root.join("deploy/recipes").read_dir().unwrap() {
+        texts.push(std::fs::read_to_string(recipe.unwrap().path()).unwrap());
+    }
+    for text in texts {
+        let (notes, error) = once(&(text.clone() + &backends(&text)));
+        assert_eq!(error, None, "{text}");
+        let supplied = "CloudflareAccount main, Tunnel sandbox, IngressClass cloudflare-tunnel, an active zone for example.com";
+        assert!(notes[0].ends_with(supplied), "{notes:?}");
+        assert!(once(&text).1.unwrap().contains("BackendUnavailable"), "{text}");
+    }
+}
+
+#[test]
+fn the_sandbox_supplies_an_adopted_zone_and_the_charts_gateway_class() {
+    let adopting = "
+apiVersion: kflare.dev/v1alpha1
+kind: Zone
+metadata: {name: shop, annotations: {kflare.dev/adoption-policy: adopt}}
+spec: {name: example.co.uk, accountRef: {name: main}}
+";
+    let (notes, error) = once(adopting);
+    assert!(
+        error.is_none() && notes[0].ends_with("main, an active zone for example.co.uk"),
+        "{notes:?} {error:?}"
+    );
+    assert!(once(&adopting.replace("name: main", "name: mian")).1.unwrap().contains("AccountNotFound"));
+
+    let sample = include_str!("../../../../../../deploy/samples/gateway/gateway.yaml");
+    let (notes, error) = once(sample.split_once("---").unwrap().1);
+    assert!(error.is_none() && notes[0].contains("GatewayClass cloudflare-tunnel"), "{notes:?} {error:?}");
 }
 
 #[test]
@@ -155,17 +232,9 @@ fn only_manifests_whose_hosts_would_work_pass() {
             OWN.to_owned() + &ingress.replace("Name: cloudflare-tunnel", "Name: cloudflare-tunel"),
             Some("did you mean"),
         ),
-        (format!("---{}", ingress.rsplit("---").next().unwrap()), Some("installs no chart")),
+        (OWN.to_owned() + &ingress.replace("shop.example.org", "shop.exmaple.org"), Some("ZoneNotFound")),
     ] {
-        let rows = simulate(async {
-            let mut world = World::new(options(1)).unwrap();
-            let mut manifests = manifest::parse("own.yaml", &text).unwrap();
-            setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
-            world.start();
-            world.settle().await;
-            row::all(&world)
-        });
-        let found = verdict(&rows.unwrap()).err().map(|error| error.to_string());
+        let (_, found) = once(&text);
         assert!(
             found.is_some() == error.is_some() && found.iter().zip(error).all(|(a, b)| a.contains(b)),
             "{found:?}"
