@@ -5,7 +5,11 @@ pub(crate) mod first_token;
 pub(crate) mod replay;
 pub(crate) mod token_form;
 
+use std::collections::BTreeSet;
+
+use anyhow::{anyhow, bail};
 use kinds::hooks::domain_name;
+use kinds::json::as_text;
 use operator::reader::Reader;
 use plan::model::{ReadFault, ReadResponse, unexpected_response};
 use plan::shape::inventory::{ObjectList, ensure_permitted};
@@ -27,6 +31,32 @@ pub(crate) fn described(fault: &ReadFault) -> String {
 /// Whether a hostname is in the zone with this name.
 pub(crate) fn is_in_zone(host: &str, zone: &str) -> bool {
     domain_name::is_below(host, &domain_name::parse(zone).unwrap_or_default())
+}
+
+/// Returns the ID of the account that has a zone, or else all of the token's zones. Unlike the list of accounts, that of zones
+/// works with every sort of token.
+pub(crate) async fn account_of(reader: &Reader, zone: Option<&str>) -> anyhow::Result<String> {
+    let paging = kinds::kind(plan::model::resources::zone_kind()).and_then(|kind| kind.routes.list);
+    let list = async {
+        let request =
+            zone.iter().fold(first_token::get("/zones", &[])?, |request, name| request.query("name", *name));
+        reader.list(&request, paging.ok_or_else(unexpected_response)?).await
+    };
+    let (what, advice) = match zone {
+        Some(name) => (format!("zone {name}"), "check --zone, and"),
+        None => ("zone".to_owned(), "pass --account-id, or check"),
+    };
+    let hint = format!("{advice} that {TOKEN} holds an active token with \"Zone: Read\"");
+    let zones =
+        list.await.map_err(|fault| anyhow!("cannot find the account: {}; {hint}", described(&fault)))?;
+    let ids = BTreeSet::from_iter(zones.iter().map(|zone| as_text(&zone["account"]["id"]).to_owned()));
+    match Vec::from_iter(ids).as_slice() {
+        [] => bail!("the token sees no {what}: {hint}"),
+        [only] => Ok(only.clone()),
+        several => {
+            bail!("several accounts have a {what}; pass --account-id with one of {}", several.join(", "))
+        }
+    }
 }
 
 /// Reads all objects of a list.

@@ -42,12 +42,7 @@ Examples:
   kflare plan --all
 
   # write manifests that adopt an existing zone
-  kflare export --account-id ID --zone example.com -o cloudflare/
-
-  # run the operator on your machine; in a cluster, use deploy/charts/kflare
-  kflare crds | kubectl apply -f -
-  kubectl apply -f deploy/rbac
-  kflare run --namespace kflare-system
+  kflare export --zone example.com -o cloudflare/
 
 Run `kflare COMMAND --help` for a command's flags and examples. The manual is in docs/; start with docs/quick-start.md.";
 

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use anyhow::{Context, bail};
+use anyhow::bail;
 use clap::Args;
 use clap::builder::BoolishValueParser;
 use kinds::Kind;
@@ -21,7 +21,7 @@ const ID_DIGITS: usize = 32;
 #[derive(Args, Debug, Default)]
 #[command(after_help = EXAMPLES, override_usage = USAGE)]
 pub struct ExportArguments {
-    /// ID of the Cloudflare account
+    /// ID of the Cloudflare account, if the token has zones in several, or in none
     ///
     /// The API token comes from CLOUDFLARE_API_TOKEN, and needs only read permissions.
     #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID", value_parser = trimmed)]
@@ -102,14 +102,6 @@ pub struct ExportArguments {
 }
 
 impl ExportArguments {
-    pub(crate) fn account_id(&self) -> anyhow::Result<&str> {
-        let id = self.account_id.as_deref();
-        let id = id.context(
-            "nothing to export: pass --account-id ID, --changed, --from-zone-file FILE, --from-external-dns FILE or --from-cloudflared FILE",
-        )?;
-        account_id(id)
-    }
-
     /// The zone of a zone file.
     pub(crate) fn only_zone(&self) -> anyhow::Result<Option<&str>> {
         if self.zone.len() > 1 {
@@ -186,7 +178,7 @@ fn directory(text: &str) -> Result<PathBuf, &'static str> {
     }
 }
 
-const USAGE: &str = "kflare export --account-id <ID> [OPTIONS]\n       kflare export --changed [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]\n       kflare export --from-cloudflared <FILE> [OPTIONS]";
+const USAGE: &str = "kflare export [OPTIONS]\n       kflare export --changed [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]\n       kflare export --from-cloudflared <FILE> [OPTIONS]";
 
 const EXAMPLES: &str = "\
 kflare export only reads from Cloudflare, and needs no cluster. Applying the manifests of an account changes nothing
@@ -195,12 +187,12 @@ are skipped and listed on standard error. They do not affect the exit code.
 
 Examples:
   # Bring a zone under kflare
-  kflare export --account-id ID --zone example.com -o cloudflare/
+  kflare export --zone example.com -o cloudflare/
   kflare plan -k cloudflare/
   kubectl apply -k cloudflare/
 
   # Print the DNS records of all zones, for an existing CloudflareAccount
-  kflare export --account-id ID --kinds DNSRecord --account-ref main
+  kflare export --kinds DNSRecord --account-ref main
 
   # Keep the edits that were made in the dashboard
   kflare export --changed

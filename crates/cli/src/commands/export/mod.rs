@@ -20,10 +20,10 @@ use operator::Config;
 use operator::reader::Reader;
 use operator::telemetry::log;
 
-use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::{Calls, is_cloudflare};
+use crate::cloudflare::{TOKEN, account_of};
 use crate::cluster::{Installation, Snapshot};
-use crate::export::arguments::ExportArguments;
+use crate::export::arguments::{ExportArguments, account_id};
 use crate::export::object::Inventory;
 use crate::export::{Converted, changed, cloudflared, convert, external_dns, in_cluster, read, zone_file};
 use crate::flags::cloudflare_url;
@@ -140,7 +140,7 @@ fn read_account(
     calls: &Arc<Calls>,
     progress: &ProgressHandle,
 ) -> anyhow::Result<Inventory> {
-    let account = arguments.account_id()?;
+    let given = arguments.account_id.as_deref().map(account_id).transpose()?;
     let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {
         bail!("{TOKEN} is not set: put an API token that may read the account into this variable");
     };
@@ -152,6 +152,10 @@ fn read_account(
         let (config, line) = (Config::new(Arc::new(operator::clock::now)), progress.clone());
         let reader = Reader::new(transport, secret, &config)
             .on_long_wait(move |error| line.set_message(|| format!("waiting, because {error}")));
+        let account = &match given {
+            Some(id) => id.to_owned(),
+            None => account_of(&reader, arguments.zone.first().map(String::as_str)).await?,
+        };
         let mut inventory = read::account(&reader, account, arguments, progress).await?;
         progress.set_message(|| "asking the cluster and the registry".to_owned());
         in_cluster::mark(&mut inventory, &reader, account, arguments.cluster.connect()).await;

@@ -1,13 +1,11 @@
 //! Reads the account under test, and deletes test objects without the operator, which may have failed to.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
-use anyhow::{Context, anyhow, bail};
+use anyhow::{Context, anyhow};
 use bytes::Bytes;
 use http::Request;
 use kinds::Kind;
-use kinds::json::as_text;
 use operator::Config;
 use operator::reader::Reader;
 use plan::model::{ReadFault, ReadResponse, unexpected_response};
@@ -17,33 +15,13 @@ use super::SelftestArguments;
 use super::case::{self, Target, ZONE};
 use super::guard::Guard;
 use super::outcome::{Leftover, Outcome, Row, Verdict, skip_reason};
-use crate::cloudflare::{TOKEN, described, first_token, objects};
+use crate::cloudflare::{TOKEN, account_of, described, objects};
 
 /// The seconds before each attempt to see the effect of a write. Cloudflare's reads can lag behind its writes.
 pub(super) const PAUSES: [u64; 5] = [0, 1, 2, 5, 15];
 
 pub(super) async fn pause(seconds: u64) {
     tokio::time::sleep(Duration::from_secs(seconds)).await;
-}
-
-/// Returns the ID of the account that has a zone. Unlike the list of accounts, that of zones works with every sort of token.
-async fn account_of(reader: &Reader, name: &str) -> anyhow::Result<String> {
-    let hint = format!("check --zone, and that {TOKEN} holds an active token with \"Zone: Read\"");
-    let paging = kinds::kind(ZONE).and_then(|kind| kind.routes.list);
-    let list = async {
-        let request = first_token::get("/zones", &[])?.query("name", name);
-        reader.list(&request, paging.ok_or_else(unexpected_response)?).await
-    };
-    let zones =
-        list.await.map_err(|fault| anyhow!("cannot read the zone {name}: {}; {hint}", described(&fault)))?;
-    let ids = BTreeSet::from_iter(zones.iter().map(|zone| as_text(&zone["account"]["id"]).to_owned()));
-    match Vec::from_iter(ids).as_slice() {
-        [] => bail!("the token sees no zone {name}: {hint}"),
-        [only] => Ok(only.clone()),
-        several => {
-            bail!("several accounts have a zone {name}; pass --account-id with one of {}", several.join(", "))
-        }
-    }
 }
 
 pub(super) struct Account {
@@ -67,7 +45,7 @@ impl Account {
         let zone = arguments.zone.clone();
         let account = match &arguments.account_id {
             Some(given) => given.clone(),
-            None => account_of(&reader, &zone).await?,
+            None => account_of(&reader, Some(&zone)).await?,
         };
         let target =
             Target { account, zone, zone_object: Value::Null, run: (!arguments.cleanup).then_some(run) };
