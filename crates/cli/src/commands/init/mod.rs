@@ -50,7 +50,7 @@ pub(crate) fn execute(arguments: &InitArguments, calls: &Arc<Calls>) -> anyhow::
     calls.check()?;
     let setup = setup?;
     write_new(path, &setup.values()).with_context(|| format!("cannot write {}", path.display()))?;
-    Terminal.print(&setup.next_steps(path))
+    Terminal.print(&setup.next_steps(path, Path::new(values::CHART).is_dir()))
 }
 
 /// Fails before the first question, so that no answer is lost.

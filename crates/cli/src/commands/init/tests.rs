@@ -72,7 +72,7 @@ async fn init(world: &World, flags: &str, answers: &[&'static str]) -> (anyhow::
     let setup = Box::pin(prepare(&arguments, token, &transport, &config, &mut script)).await;
     assert_eq!((world.cloudflare.log().writes(), script.answers.len()), (writes, 0), "{}", script.printed);
     let result = match &setup {
-        Ok(setup) => setup.values() + &setup.next_steps(&arguments.output),
+        Ok(setup) => setup.values() + &setup.next_steps(&arguments.output, true),
         Err(error) => format!("{error:#}"),
     };
     assert!(!result.contains(SECRET) && !script.printed.contains(SECRET));
@@ -161,7 +161,16 @@ fn a_newcomer_gives_a_token_a_name_and_an_image() {
             ownerID: "1e3"
             registryZone: "example.com"
         "#]].assert_eq(&(printed + &setup.values()));
-        let steps = setup.next_steps(Path::new("my values.yaml"));
+        let elsewhere = setup.next_steps(Path::new("a"), false);
+        assert!(
+            elsewhere.contains("helm install kflare \"${KFLARE_CLONE:?}\"/deploy/charts/kflare "),
+            "{elsewhere}"
+        );
+        let steps = setup.next_steps(Path::new("my values.yaml"), true);
+        assert!(
+            steps.contains("helm install kflare deploy/charts/kflare ") && !steps.contains("CLONE"),
+            "{steps}"
+        );
         let commands = ["  read -rs CLOUDFLARE_API_TOKEN", "-f 'my values.yaml'\n"];
         for part in commands.into_iter().chain(["#add-a-login-method", "#publish-the-service"]) {
             assert!(steps.contains(part), "{part}: {steps}");
@@ -201,7 +210,7 @@ fn each_missing_permission_is_named_and_only_those_of_a_login_are_optional() {
         }
         grant_all_but(world, "nothing");
         world.cloudflare.set_switches(Switches { zero_trust_disabled: true, ..world.cloudflare.switches() });
-        let steps = init(world, "--owner-id a", &[]).await.0.unwrap().next_steps(Path::new("a"));
+        let steps = init(world, "--owner-id a", &[]).await.0.unwrap().next_steps(Path::new("a"), true);
         assert!(steps.contains("a login will not work"), "{steps}");
     });
 }

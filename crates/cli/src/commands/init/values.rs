@@ -12,6 +12,9 @@ use crate::flags;
 use crate::output::Page;
 use crate::output::shell::quoted;
 
+/// The Helm chart, in a clone of the repository.
+pub(super) const CHART: &str = "deploy/charts/kflare";
+
 /// Where the token came from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum TokenSource {
@@ -69,7 +72,7 @@ registryZone: {zone}
         format!("# With this, Helm also refuses the values of the other cluster.\nclusterName: {name}\n")
     }
 
-    pub(super) fn next_steps(&self, path: &Path) -> String {
+    pub(super) fn next_steps(&self, path: &Path, is_in_clone: bool) -> String {
         let mut page = Page::of_stdout();
         page.text.push('\n');
         page.paragraph(&format!("Wrote {}. It holds no secret, so you can commit it.", path.display()));
@@ -88,6 +91,13 @@ registryZone: {zone}
                     );
                 }
             }
+        }
+        let mut chart = CHART.to_owned();
+        if !is_in_clone {
+            page.paragraph(
+                "The chart is in your clone of kflare's repository, so set KFLARE_CLONE to that directory.",
+            );
+            chart = format!("\"${{KFLARE_CLONE:?}}\"/{CHART}");
         }
         let read_token = match self.token_source {
             TokenSource::Prompt => format!("  read -rs {TOKEN} && export {TOKEN}\n"),
@@ -111,7 +121,7 @@ registryZone: {zone}
 {read_token}  kubectl create namespace kflare-system
   kubectl -n kflare-system create secret generic cloudflare-token \
     --from-literal=CF_API_TOKEN="${TOKEN}"
-  helm install kflare deploy/charts/kflare -n kflare-system --wait \
+  helm install kflare {chart} -n kflare-system --wait \
     -f {}
 {last_command}
 {next}
