@@ -25147,6 +25147,7 @@ rules:
     - events
     verbs:
     - create
+    - list
   - apiGroups:
     - networking.k8s.io
     resources:

@@ -326,6 +326,7 @@ rules:
     - events
     verbs:
     - create
+    - list
   - apiGroups:
     - networking.k8s.io
     resources:

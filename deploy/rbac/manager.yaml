@@ -48,10 +48,10 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [list, watch]
-# Create an Event when a Ready condition changes. Events are never updated
+# Create an Event when a Ready condition changes. List them for kflare status and kflare check in the operator's Pod
 - apiGroups: [events.k8s.io]
   resources: [events]
-  verbs: [create]
+  verbs: [create, list]
 # Watch Ingresses when the Ingress controller is enabled, and add a finalizer to those of kflare's class
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]

@@ -39,14 +39,21 @@ run_quick_start() {
     ready accessapplication/blog.example.com
 }
 
-# Runs kflare with the ServiceAccount, variables, file and init container that the chart gives to its Pod.
-start_charts_operator() {
-    local name value secret key init
+# with_pods_variables COMMAND...
+with_pods_variables() {
+    local name value secret key
     while IFS='|' read -r name secret key value; do
         [ -z "$secret" ] || value=$(k get -n kflare-system "secret/$secret" -o "jsonpath={.data.$key}" | base64 --decode)
         local -x "$name=$value"
     done < <(k get -n kflare-system deployment/kflare \
         -o 'jsonpath={range ..containers[0].env[*]}{.name}|{..secretKeyRef.name}|{..secretKeyRef.key}|{.value}{"\n"}{end}')
+    "$@"
+}
+
+# Runs kflare with the ServiceAccount, variables, file and init container that the chart gives to its Pod.
+start_charts_operator() { with_pods_variables start_charts_containers; }
+start_charts_containers() {
+    local init
     k get -n kflare-system configmap/kflare-cloudflared-config -o 'jsonpath={.data.config\.json}' >"$scratch/cloudflared.json"
     use_account kflare-system kflare
     read -ra init <<<"$(k get -n kflare-system deployment/kflare -o 'jsonpath={..initContainers[0].args[*]}')"
@@ -156,6 +163,22 @@ quick_start_ends_at_a_login() {
     eventually "kflare check finds the operator and no failure" finds_the_operator check
     eventually "kflare status finds the operator and no failure" finds_the_operator status
     holds "kflare plan --all, check and status pass without a flag"
+}
+
+# Stands in for `kubectl exec`, which `.ci/full pod` really runs.
+in_pod() { with_pods_variables env KUBECONFIG="$cluster_files/account" NAMESPACE=kflare-system "$KFLARE" "$@" >"$scratch/in-pod.log" 2>&1; }
+
+commands_work_in_the_pod() {
+    local command
+    for command in status 'check --visit blog.example.com' 'status --user you@example.com' 'plan --all' clusters; do
+        # shellcheck disable=SC2086 # It has several words.
+        eventually "kflare $command passes in the Pod" in_pod $command
+        ! grep -iE 'incomplete|forbidden' "$scratch/in-pod.log" | grep -vi subjectaccessreviews || fail "kflare $command lacks a right in the Pod"
+    done
+    k create ingress open --class cloudflare-tunnel --rule 'open.example.com/*=blog:80' --dry-run=client -o yaml >"$scratch/open.yaml"
+    in_pod plan -n default -f - <"$scratch/open.yaml" || [ "$?" -eq 2 ] || fail "kflare plan -f - in the Pod"
+    grep -q 'open.example.com.*public' "$scratch/in-pod.log" || fail "kflare plan -f - in the Pod does not show the new host"
+    holds "kflare status, check, plan and clusters work with the operator's role and variables"
 }
 
 init_refuses_the_running_names() {

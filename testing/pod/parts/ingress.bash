@@ -14,6 +14,15 @@ quietly k logs "deployment/$CONNECTOR"
 grep -qF "tunnel ${address%%.*}" "$scratch/command.out" || fail "the connector has the token of another tunnel than $address"
 holds "the connector is available in the restricted namespace, with the token of that tunnel"
 
+eval "$(sed -n '/^kflare() {/,/^}/p' docs/install.md)"
+quietly kflare status web.example.com -o json
+jq --exit-status '.hosts[0].name == "web.example.com"' "$scratch/command.out" >/dev/null || fail "kflare status: $(cat "$scratch/command.out")"
+kubectl create ingress new --class cloudflare-tunnel --rule 'new.example.com/*=web:80' --dry-run=client -o yaml >"$scratch/new.yaml"
+kflare plan -n default -f - <"$scratch/new.yaml" >"$scratch/plan.out" 2>&1 || [ "$?" -eq 2 ] || fail "kflare plan: $(cat "$scratch/plan.out")"
+grep -q 'new.example.com.*public' "$scratch/plan.out" || fail "kflare plan: $(cat "$scratch/plan.out")"
+unset -f kflare
+holds "the manual's function runs kflare status and kflare plan in the Pod"
+
 tokens_are_hidden "$token" "$(tunnel_token "${address%%.*}")"
 
 uninstall
