@@ -69,6 +69,20 @@ fn resources_that_wait_for_the_registry_share_its_calls() {
     assert!((1..60).contains(&registry), "{registry}");
 }
 
+#[test]
+fn deletions_that_wait_for_the_rate_limit_do_not_restart_each_other() {
+    let zone =
+        |number| resource("Zone", &format!("z{number}"), json!({ "name": format!("z{number}.example") }));
+    let record = |number| {
+        let spec = json!({ "zoneRef": { "name": format!("z{number}") }, "name": "www", "type": "A", "content": "192.0.2.1" });
+        json!({ "apiVersion": "kflare.dev/v1alpha1", "kind": "DNSRecord", "metadata": { "name": format!("r{number}") }, "spec": spec })
+    };
+    let setup = apply((0..25).flat_map(|number| [zone(number), record(number)])) + "advance 11m\n";
+    let gone = String::from_iter((0..25).map(|number| format!("expect zone/z{number} gone\n")));
+    let change = format!("delete dnsrecord/*\ndelete zone/*\nadvance 6m\n{gone}");
+    assert_eq!(calls("", &setup, &change), calls("rate-limit=0", &setup, &change));
+}
+
 fn team(number: u64, path: &str) -> [Value; 3] {
     let name = format!("team-{number}");
     let metadata = json!({ "name": name });

@@ -54,6 +54,8 @@ pub struct Queue {
     detached: BTreeSet<MemberId>,
     /// For each member, the held members that are waiting for its reconcile to finish.
     blocked: BTreeMap<MemberId, BTreeSet<(UnitKey, MemberId)>>,
+    /// The running members that become due in this unit once they have finished.
+    unblocked: BTreeMap<MemberId, UnitKey>,
     /// The Cloudflare locations for which a unit is running, each with the units waiting for it.
     places: BTreeMap<(&'static str, String), BTreeSet<UnitKey>>,
     schedules: Schedules,
@@ -72,6 +74,7 @@ impl Queue {
             running: BTreeMap::new(),
             detached: BTreeSet::new(),
             blocked: BTreeMap::new(),
+            unblocked: BTreeMap::new(),
             places: BTreeMap::new(),
             schedules: Schedules::new(timings.resync, drift_interval, seed),
             counter: 0,
@@ -102,6 +105,11 @@ impl Queue {
         self.members.entry(member).or_default().became_due(class);
         self.queue_for(unit, class, now, false);
         true
+    }
+
+    /// Enqueues a running member once it has finished. Until then it is not due, which would drop its throttled writes.
+    pub(crate) fn add_afterwards(&mut self, unit: UnitKey, member: MemberId) {
+        self.unblocked.insert(member, unit);
     }
 
     /// Enqueues a member for a dry run without making its retry due. A later [`Queue::add`] makes it due.
@@ -315,6 +323,7 @@ impl Queue {
     pub fn forget(&mut self, member: &MemberId, now: Instant) {
         self.cancel(member);
         self.members.remove(member);
+        self.unblocked.remove(member);
         self.release_held(member, now);
         let object = UnitKey::Object(member.clone());
         if self.units.get(&object).is_none_or(|unit| !unit.is_running && unit.due.is_empty()) {
@@ -447,6 +456,9 @@ impl Queue {
 
     /// Enqueues the members that were waiting for this member's reconcile.
     fn release_held(&mut self, member: &MemberId, now: Instant) {
+        if let Some(unit) = self.unblocked.remove(member) {
+            self.add(&unit, member.clone(), Class::User, now);
+        }
         for (key, held) in self.blocked.remove(member).into_iter().flatten() {
             let Some(unit) = self.units.get_mut(&key) else { continue };
             if let Some(due) = unit.held.remove(&held) {

@@ -27,7 +27,7 @@ impl RegistryRequest {
         Self { is_fresh: true, ..Self::default() }
     }
 
-    /// Adds the request of another resource, tunnel or zone.
+    /// Adds the request of another resource, tunnel or zone. They concern different entries, so their order does not matter.
     pub fn merge(&mut self, other: Self) {
         self.is_fresh |= other.is_fresh;
         self.add.extend(other.add);

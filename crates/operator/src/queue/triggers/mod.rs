@@ -103,10 +103,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
             // for this child. Other parents are skipped, so that deleting thousands of children does not reconcile
             // them.
             if seen.claim.is_some() || cache.is_ready(&parent) {
-                for beside in peers(cache, &parent).chain([parent.clone()]) {
-                    let siblings = cache.unready_children(beside.kind, &beside.key);
-                    woken.extend(siblings.filter(|sibling| !awaits_own_children(cache, sibling)).cloned());
-                }
+                wake_siblings(cache, queue, &parent, &mut woken);
             }
             woken.extend(cache.is_going(&parent).then_some(parent));
         }
@@ -154,10 +151,22 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     added
 }
 
-/// Returns true if a resource's deletion waits for resources that refer to it. Each of them wakes it as it goes, so its siblings
-/// need not. Otherwise each of many deleted Zones would reconcile all that still have a record.
-fn awaits_own_children(cache: &Cache, member: &MemberId) -> bool {
-    cache.is_going(member) && cache.children(member.kind, &member.key).any(|child| cache.is_going(child))
+/// Collects the children of a parent that are not Ready, and may have waited for the object that another child has released.
+fn wake_siblings(cache: &Cache, queue: &mut Queue, parent: &MemberId, woken: &mut BTreeSet<MemberId>) {
+    let parents = Vec::from_iter(peers(cache, parent).chain([parent.clone()]));
+    for sibling in parents.iter().flat_map(|parent| cache.unready_children(parent.kind, &parent.key)) {
+        let mut children = cache.children(sibling.kind, &sibling.key);
+        if cache.is_going(sibling) && children.any(|child| cache.is_going(child)) {
+            // Its own children wake it as they go. Otherwise each of many deleted Zones would reconcile all the others.
+            continue;
+        }
+        if queue.is_running(sibling) {
+            // The release makes none of its writes wrong, so a deletion need not read all of its guards again.
+            queue.add_afterwards(unit_of(cache, sibling), sibling.clone());
+        } else {
+            woken.insert(sibling.clone());
+        }
+    }
 }
 
 /// Returns what a resource refers to other than its parent, directly or not, such as the policies of an application and

@@ -132,6 +132,7 @@ impl RoutingView {
         }
     }
 
+    /// Adds a route to a view of its own. [`Self::extend`] must merge each field that this sets.
     pub(super) fn add(
         &mut self,
         from: &RouteSource,
