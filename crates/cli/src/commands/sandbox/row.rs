@@ -96,10 +96,11 @@ impl Row {
         row
     }
 
-    /// Builds the row of an Ingress whose class is missing, and is the chart's or resembles one that exists. Other missing
-    /// classes are usually installed with their controllers.
-    fn with_missing_class(object: &Value, classes: &[Value]) -> Option<Self> {
-        let name = object["spec"]["ingressClassName"].as_str().filter(|_| !is_served(object))?;
+    /// Builds the row of an Ingress or a Gateway whose class is missing, and is the chart's or resembles one that exists. Other
+    /// missing classes are usually installed with their controllers.
+    fn with_missing_class(kind: &'static str, object: &Value, classes: &[Value]) -> Option<Self> {
+        let field = if kind == INGRESS { "ingressClassName" } else { "gatewayClassName" };
+        let name = object["spec"][field].as_str().filter(|_| !is_served(object))?;
         let names = || classes.iter().filter_map(|class| class["metadata"]["name"].as_str());
         if names().any(|known| known == name) {
             return None;
@@ -109,8 +110,8 @@ impl Row {
             Some(meant) => format!("did you mean {meant}?"),
             None => return None,
         };
-        let message = format!("IngressClass {name} does not exist; {advice}");
-        Some(Self { ready: "False".to_owned(), message, ..Self::new(INGRESS, object) })
+        let message = format!("{kind}Class {name} does not exist; {advice}");
+        Some(Self { ready: "False".to_owned(), message, ..Self::new(kind, object) })
     }
 
     /// Builds the row of an object of Gateway API from its first problem, or else from its last condition.
@@ -202,8 +203,9 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
         rows.extend(ingresses.iter().filter(|one| is_served(one)).map(|one| Row::ingress(one, &events)));
     }
     let classes = world.kubernetes.list("IngressClass");
-    rows.extend(ingresses.iter().filter_map(|one| Row::with_missing_class(one, &classes)));
-    let classes = world.kubernetes.list("GatewayClass");
+    rows.extend(ingresses.iter().filter_map(|one| Row::with_missing_class(INGRESS, one, &classes)));
+    let (classes, gateways) = (world.kubernetes.list("GatewayClass"), world.kubernetes.list("Gateway"));
+    rows.extend(gateways.iter().filter_map(|one| Row::with_missing_class("Gateway", one, &classes)));
     let is_our_class = |name: &Value| {
         classes
             .iter()

@@ -47,7 +47,7 @@ pub(super) fn load(
     notes.extend(copied::reset(manifests));
     // An operator that the user starts has its own flags in place of the chart's.
     let stand_ins = if has_operator { StandIns::of(manifests)? } else { StandIns::default() };
-    notes.extend(stand_ins.note());
+    notes.extend(stand_ins.notes());
     manifests.splice(..0, stand_ins.manifests);
     registration::register(&world.cloudflare, manifests, plan);
     for zone in &stand_ins.zones {

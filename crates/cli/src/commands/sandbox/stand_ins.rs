@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use harness::world::{ACCOUNT, ACCOUNT_ID, gateway};
-use kinds::hooks::domain_name::{canonical, is_below};
+use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_text, items};
 use kinds::names;
+use kinds::names::ingress::LEGACY_CLASS;
 use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
 use plan::model::listed;
 use plan::model::resources::{account_kind, zone_kind};
@@ -23,10 +24,13 @@ pub(super) struct StandIns {
     pub(super) account: String,
     /// The domains that are active in that account.
     pub(super) zones: BTreeSet<String>,
+    /// The domains that Zones would create in the chart's account, which may have them already.
+    new_zones: Vec<String>,
 }
 
 impl StandIns {
-    pub(super) fn of(manifests: &[Manifest]) -> anyhow::Result<Self> {
+    pub(super) fn of(manifests: &mut [Manifest]) -> anyhow::Result<Self> {
+        manifests.iter_mut().for_each(|manifest| replace_legacy_class(&mut manifest.object));
         let objects = Vec::from_iter(manifests.iter().map(|manifest| &manifest.object));
         let accounts = Vec::from_iter(of_kind(&objects, account_kind()));
         let own_account = accounts.iter().find(|account| name(account) == ACCOUNT).or(accounts.first());
@@ -37,9 +41,8 @@ impl StandIns {
         };
         let for_ingresses = lacks_class("IngressClass", "ingressClassName");
         let for_gateways = lacks_class("GatewayClass", "gatewayClassName");
-        if !for_ingresses && !for_gateways && !objects.iter().any(|object| names_account(object, account)) {
-            return Ok(Self::default());
-        }
+        let is_account_used =
+            for_ingresses || for_gateways || objects.iter().any(|object| names_account(object, account));
         let mut manifests = manifest::parse("stand-ins.yaml", include_str!("stand-ins.yaml"))?;
         manifests.retain_mut(|Manifest { object, .. }| match as_text(&object["kind"]) {
             "IngressClass" => for_ingresses,
@@ -48,31 +51,67 @@ impl StandIns {
                 object["spec"]["accountRef"]["name"] = account.into();
                 for_ingresses || for_gateways
             }
-            _ => own_account.is_none(),
+            _ => is_account_used && own_account.is_none(),
         });
         let mut crds = of_kind(&objects, "CustomResourceDefinition");
-        if for_gateways && crds.all(|crd| crd["spec"]["group"] != names::gateway::GROUP) {
+        let has_gateway_api = gateway::KINDS.iter().any(|kind| of_kind(&objects, kind).next().is_some());
+        if has_gateway_api && crds.all(|crd| crd["spec"]["group"] != names::gateway::GROUP) {
             manifests.splice(..0, manifest::parse("gateway-crds.yaml", gateway::CRDS_YAML)?);
         }
         let id = own_account.map_or(ACCOUNT_ID, |account| as_text(&account["spec"]["accountID"]));
-        Ok(Self { manifests, account: id.to_owned(), zones: zones(&objects, account, own_account.is_some()) })
+        let creates = |zone: &&Value| own_account.is_none() && adoption_policy(zone).is_empty();
+        let new_zones = of_kind(&objects, zone_kind()).filter(creates).map(domain).collect();
+        let zones = if is_account_used { zones(&objects, account) } else { BTreeSet::new() };
+        Ok(Self { manifests, account: id.to_owned(), zones, new_zones })
     }
 
-    pub(super) fn note(&self) -> Option<String> {
-        let objects = self.manifests.iter().map(|manifest| &manifest.object);
-        let shown = objects
-            .filter(|object| object["kind"] != "CustomResourceDefinition" && object["kind"] != "Secret");
-        let mut supplied =
-            Vec::from_iter(shown.map(|object| format!("{} {}", as_text(&object["kind"]), name(object))));
+    pub(super) fn notes(&self) -> Vec<String> {
+        let (mut supplied, mut notes) = (Vec::new(), Vec::new());
+        for Manifest { object, .. } in &self.manifests {
+            match as_text(&object["kind"]) {
+                "CustomResourceDefinition" | "Secret" => {}
+                "GatewayClass" => {
+                    supplied.push(format!("GatewayClass {CHART_CLASS} (needs gatewayAPI.enabled)"))
+                }
+                kind => supplied.push(format!("{kind} {}", name(object))),
+            }
+        }
         if !self.zones.is_empty() {
-            let zones = Vec::from_iter(self.zones.iter().cloned());
-            supplied.push(format!("an active zone for {}", listed(&zones)));
+            supplied.push(format!("an active zone for {}", listed(&Vec::from_iter(self.zones.clone()))));
         }
-        if supplied.is_empty() {
-            return None;
+        if !supplied.is_empty() {
+            notes.push(format!(
+                "the sandbox supplies what the chart and your account would: {}",
+                supplied.join(", ")
+            ));
         }
-        Some(format!("the sandbox supplies what the chart and your account would: {}", supplied.join(", ")))
+        if !self.new_zones.is_empty() {
+            let (zones, policy) = (listed(&self.new_zones), names::ADOPTION_POLICY);
+            notes.push(format!(
+                "if your account already has {zones}, the Zone needs annotation {policy}: adopt"
+            ));
+        }
+        notes
     }
+}
+
+/// The annotation selects the chart's default tunnel, which the sandbox has only through the class.
+fn replace_legacy_class(object: &mut Value) {
+    let is_ingress = object["kind"] == "Ingress" && object["spec"].is_object();
+    if is_ingress && object["metadata"]["annotations"][LEGACY_CLASS] == CHART_CLASS {
+        object["spec"]["ingressClassName"] = CHART_CLASS.into();
+        if let Some(annotations) = object["metadata"]["annotations"].as_object_mut() {
+            annotations.remove(LEGACY_CLASS);
+        }
+    }
+}
+
+fn domain(zone: &Value) -> String {
+    canonical(as_text(&zone["spec"]["name"]))
+}
+
+fn adoption_policy(zone: &Value) -> &str {
+    as_text(&zone["metadata"]["annotations"][names::ADOPTION_POLICY])
 }
 
 fn of_kind<'o>(objects: &[&'o Value], kind: &str) -> impl Iterator<Item = &'o Value> {
@@ -87,24 +126,17 @@ fn names_account(object: &Value, account: &str) -> bool {
     object["spec"]["accountRef"]["name"] == account
 }
 
-/// Returns the zones that the account must have: those that Zones adopt, and those of the hosts that no Zone covers.
-fn zones(objects: &[&Value], account: &str, is_own_account: bool) -> BTreeSet<String> {
-    let domain = |zone: &Value| canonical(as_text(&zone["spec"]["name"]));
-    let adopts = |zone: &&Value| {
-        names_account(zone, account) && zone["metadata"]["annotations"][names::ADOPTION_POLICY] == "adopt"
-    };
-    let mut zones = BTreeSet::from_iter(of_kind(objects, zone_kind()).filter(adopts).map(domain));
-    let declared = BTreeSet::from_iter(of_kind(objects, zone_kind()).map(domain));
-    // Manifests that describe an account with its zones are complete, so a host outside them is a mistake.
-    if is_own_account && !declared.is_empty() {
-        return zones;
+/// Returns the zones that the account must have. If there are Zones, a host outside them is more likely a typo than another zone.
+fn zones(objects: &[&Value], account: &str) -> BTreeSet<String> {
+    if of_kind(objects, zone_kind()).next().is_some() {
+        let adopts = |zone: &&Value| names_account(zone, account) && adoption_policy(zone) == "adopt";
+        return of_kind(objects, zone_kind()).filter(adopts).map(domain).collect();
     }
+    let mut zones = BTreeSet::new();
     for host in objects.iter().flat_map(|object| hosts(object)) {
         let host = canonical(host.split('/').next().unwrap_or(host).trim_start_matches("*."));
-        // Cloudflare has no zone for a name such as `nas.local`.
-        if psl::suffix(host.as_bytes()).is_some_and(|suffix| suffix.is_known())
-            && !declared.iter().any(|zone| is_below(&host, zone))
-        {
+        // A name such as `nas.local` or `home.duckdns.org` is in no domain that the user has registered.
+        if psl::suffix(host.as_bytes()).is_some_and(|suffix| suffix.typ() == Some(psl::Type::Icann)) {
             zones.extend(psl::domain_str(&host).map(str::to_owned));
         }
     }

@@ -191,7 +191,7 @@ fn the_quick_start_and_each_recipe_pass_with_their_services_alone() {
     for text in texts {
         let (notes, error) = once(&(text.clone() + &backends(&text)));
         assert_eq!(error, None, "{text}");
-        let supplied = "CloudflareAccount main, Tunnel sandbox, IngressClass cloudflare-tunnel, an active zone for example.com";
+        let supplied = "CloudflareAccount main, Tunnel stand-in, IngressClass cloudflare-tunnel, an active zone for example.com";
         assert!(notes[0].ends_with(supplied), "{notes:?}");
         assert!(once(&text).1.unwrap().contains("BackendUnavailable"), "{text}");
     }
@@ -212,9 +212,24 @@ spec: {name: example.co.uk, accountRef: {name: main}}
     );
     assert!(once(&adopting.replace("name: main", "name: mian")).1.unwrap().contains("AccountNotFound"));
 
+    let (notes, _) = once(&adopting.replace("kflare.dev/adoption-policy: adopt", ""));
+    assert!(notes[1].starts_with("if your account already has example.co.uk"), "{notes:?}");
+
+    let recipe = include_str!("../../../../../../deploy/recipes/home-assistant.yaml");
+    let site = recipe.to_owned() + &backends(recipe);
+    for mistake in [format!("{adopting}---\n{site}"), site.replace("example.com", "duckdns.org")] {
+        assert!(once(&mistake).1.unwrap().contains("ZoneNotFound"), "{mistake}");
+    }
+    let mut legacy = manifest::parse("own.yaml", recipe).unwrap().remove(0).object;
+    legacy["metadata"]["annotations"] = json!({ "kubernetes.io/ingress.class": "cloudflare-tunnel" });
+    legacy["spec"]["ingressClassName"].take();
+    assert!(once(&legacy.to_string()).1.unwrap().contains("BackendUnavailable"));
+
     let sample = include_str!("../../../../../../deploy/samples/gateway/gateway.yaml");
     let (notes, error) = once(sample.split_once("---").unwrap().1);
     assert!(error.is_none() && notes[0].contains("GatewayClass cloudflare-tunnel"), "{notes:?} {error:?}");
+    let misspelled = sample.split_once("---").unwrap().1.replace("cloudflare-tunnel", "cloudflare-tunel");
+    assert!(once(&misspelled).1.unwrap().contains("did you mean cloudflare-tunnel?"));
 }
 
 #[test]
