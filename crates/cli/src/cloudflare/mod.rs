@@ -43,10 +43,10 @@ pub(crate) async fn account_of(reader: &Reader, zone: Option<&str>) -> anyhow::R
         reader.list(&request, paging.ok_or_else(unexpected_response)?).await
     };
     let (what, advice) = match zone {
-        Some(name) => (format!("zone {name}"), "check --zone, and"),
-        None => ("zone".to_owned(), "pass --account-id, or check"),
+        Some(name) => (format!("zone {name}"), "correct --zone"),
+        None => ("zone".to_owned(), "pass --account-id"),
     };
-    let hint = format!("{advice} that {TOKEN} holds an active token with \"Zone: Read\"");
+    let hint = format!("check that {TOKEN} holds an active token with \"Zone: Read\", or {advice}");
     let zones =
         list.await.map_err(|fault| anyhow!("cannot find the account: {}; {hint}", described(&fault)))?;
     let ids = BTreeSet::from_iter(zones.iter().map(|zone| as_text(&zone["account"]["id"]).to_owned()));

@@ -71,7 +71,8 @@ pub(crate) fn execute(arguments: &ExportArguments, calls: &Arc<Calls>) -> anyhow
     drop(progress);
     if documents.is_empty() {
         crate::output::tell(&(summary::problems(&inventory, arguments) + &summary::notes(&inventory.notes)));
-        let is_account_unread = inventory.unread.iter().any(|it| it.parent.is_none());
+        let is_account_unread =
+            arguments.account_id.is_some() && inventory.unread.iter().any(|it| it.parent.is_none());
         let hint = ": check that --account-id is the ID of an account that the token may read, not of a zone";
         bail!("found nothing to export{}", if is_account_unread { hint } else { "" });
     }
