@@ -98,6 +98,14 @@ impl Budgets {
         Arc::clone(token)
     }
 
+    /// Waits until the per-IP rate limit allows a request.
+    pub(super) async fn wait_for_pace(&self) {
+        loop {
+            let Some(at) = lock(&self.pace).wait_until(self.began.elapsed()) else { return };
+            tokio::time::sleep_until(self.began + at).await;
+        }
+    }
+
     /// Checks the per-IP rate limit and the token's budget. If both allow the request, charges it to both.
     pub(super) fn try_charge(&self, token: &Token, class: Class) -> Decision {
         let now = self.began.elapsed();

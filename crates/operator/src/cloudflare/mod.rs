@@ -308,6 +308,8 @@ impl Cloudflare {
                 () = terms.time.over() => return Err(TransportFailure::OutOfTime.into()),
                 place = token.in_flight.acquire() => place.map_err(|_| TransportFailure::OutOfTime)?,
             };
+            // This takes milliseconds, so the slot is kept. Otherwise each request would wake all that wait, only to let one pass.
+            self.budgets.wait_for_pace().await;
             // There is no further wait between these checks and sending the request.
             if let Some(cause) = (terms.veto)() {
                 return Err(cause.into());
