@@ -129,6 +129,8 @@ impl ReconcileContext<'_> {
             | Endpoint::AllTunnels
             | Endpoint::Tunnel(_)
             | Endpoint::Connections(_)
+            | Endpoint::PrivateNetworks(_)
+            | Endpoint::PrivateHostnames(_)
             | Endpoint::Token(_) => Operation::Tunnel,
         };
         let response =

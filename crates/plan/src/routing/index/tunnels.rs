@@ -60,8 +60,8 @@ pub(crate) struct ManagedTunnel {
     pub(crate) tunnel: Option<TunnelName>,
     /// When this process created the default tunnel.
     pub(crate) created: Option<Moment>,
-    /// The warning for its routes while Cloudflare has another name for the default tunnel than the flags.
-    pub(crate) rename_warning: Option<String>,
+    /// The last logged warning: the default tunnel has another name than the flags, or a previous one has private routes.
+    pub(crate) warning: Option<String>,
     /// Why the tunnel does not exist, or why no API call can be made for it.
     pub(crate) failure: Option<Notice>,
     /// The Tunnel or CloudflareAccount has no condition yet. Until it has one, `failure` is not reported to routes.

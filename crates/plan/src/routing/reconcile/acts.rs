@@ -27,6 +27,8 @@ pub const CONFIGURATION: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/c
 pub const CONNECTIONS: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/connections";
 /// The API path for the token that cloudflared runs with.
 pub const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/token";
+pub(super) const PRIVATE_NETWORKS: &str = "/accounts/{account_id}/teamnet/routes";
+pub(super) const PRIVATE_HOSTNAMES: &str = "/accounts/{account_id}/zerotrust/routes/hostname";
 /// The API path for all DNS records of a zone.
 pub const RECORDS: &str = "/zones/{zone_id}/dns_records";
 const RECORD: &str = "/zones/{zone_id}/dns_records/{dns_record_id}";

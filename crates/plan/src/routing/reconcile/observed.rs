@@ -74,6 +74,10 @@ pub enum Endpoint {
     Connections(String),
     /// The token of the tunnel with this ID.
     Token(String),
+    /// The private networks that are routed through the tunnel with this ID.
+    PrivateNetworks(String),
+    /// The private hostnames that are routed through the tunnel with this ID.
+    PrivateHostnames(String),
     /// All zones.
     Zones,
     /// The DNS records of the zone with this ID.
@@ -233,6 +237,9 @@ impl Answers {
             return Ok(response);
         }
         let get = |path, ids: &[&str]| Request::new(Method::Get, path, ids);
+        let private_routes = |path, tunnel: &str| {
+            get(path, &[account]).map(|list| list.query("tunnel_id", tunnel).query("is_deleted", "false"))
+        };
         let (request, page) = match &endpoint {
             Endpoint::Tunnels(name) => (get(acts::TUNNELS, &[account])?.query("name", name), Some(PAGE)),
             Endpoint::AllTunnels => {
@@ -242,6 +249,8 @@ impl Answers {
             Endpoint::Configuration(id) => (get(acts::CONFIGURATION, &[account, id])?, None),
             Endpoint::Connections(id) => (get(acts::CONNECTIONS, &[account, id])?, None),
             Endpoint::Token(id) => (get(acts::TUNNEL_TOKEN, &[account, id])?, None),
+            Endpoint::PrivateNetworks(id) => (private_routes(acts::PRIVATE_NETWORKS, id)?, Some(PAGE)),
+            Endpoint::PrivateHostnames(id) => (private_routes(acts::PRIVATE_HOSTNAMES, id)?, Some(PAGE)),
             Endpoint::Zones => (get("/zones", &[])?.query("account.id", account), Some(PAGE)),
             Endpoint::Records(zone) => (get(acts::RECORDS, &[zone])?, Some(RECORDS_PAGE)),
             Endpoint::AlwaysHttps(zone) => {

@@ -86,6 +86,17 @@ fn has_only_foreign_hosts(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flo
     Ok(!hosts.is_empty() && hosts.iter().all(|host| !named.contains(host.as_str())))
 }
 
+/// Whether enrolled devices reach a network or a hostname through a tunnel.
+pub(super) fn has_private_routes(id: &str, seen: &Answers) -> Flow<bool> {
+    for endpoint in [Endpoint::PrivateNetworks(id.to_owned()), Endpoint::PrivateHostnames(id.to_owned())] {
+        let doing = "list the private routes of the previous default tunnel";
+        if !seen.list(&TunnelSource::Default, endpoint, doing)?.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// A user may have edited the Lease, and other text could address another endpoint.
 pub(super) fn is_tunnel_id(text: &str) -> bool {
     kinds::kind(TUNNEL_KIND).is_some_and(|kind| is_id_of(kind, text))

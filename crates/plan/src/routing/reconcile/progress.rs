@@ -175,7 +175,7 @@ impl Index {
         }
         let (key, mut notices) = (&one.route.key, Vec::new());
         notices.extend(served.connector.clone());
-        let renamed = served.rename_warning.clone();
+        let renamed = served.warning.clone();
         notices.extend(
             renamed
                 .map(|text| Notice::of_source(Severity::Advisory, Reason::TunnelRenamed, Scope::All, text)),

@@ -11,7 +11,7 @@ use kinds::Key;
 use kinds::names::routing::TUNNEL_KIND;
 use serde_json::Value;
 
-use super::previous_tunnels::{self, is_tunnel_id};
+use super::previous_tunnels::{self, has_private_routes, is_tunnel_id};
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, takeover};
@@ -38,7 +38,7 @@ impl Unit for Tunnel {
         cx.wait_for_predecessor(seen)?;
         match &self.source {
             TunnelSource::Tunnel(key) => self.resource(key, seen, cx),
-            TunnelSource::Previous(_) => self.previous(seen, cx),
+            TunnelSource::Previous(id) => self.previous(id, seen, cx),
             TunnelSource::Default if cx.index.is_unsaid() => Ok(NextCheck::Forget),
             TunnelSource::Default => self.default_tunnel(seen, cx),
         }
@@ -139,7 +139,7 @@ impl Tunnel {
         for tunnel in previous {
             cx.index.add_previous(tunnel, cx.wakes);
         }
-        self.report_rename((present_name != name.as_str()).then(|| rename_warning(name, &present_name)), cx);
+        self.warn((present_name != name.as_str()).then(|| rename_warning(name, &present_name)), cx);
         // A Tunnel resource may refer to the same tunnel.
         match source {
             TunnelSource::Tunnel(key) => cx.index.tunnel_changed(key, cx.resources, cx.wakes),
@@ -161,13 +161,13 @@ impl Tunnel {
         send(takeover::record(source, Some(&id), seen, cx)?)
     }
 
-    /// Stores the warning that the default tunnel has another name, for the log and its routes.
-    fn report_rename(&self, warning: Option<String>, cx: &mut UnitContext<'_>) {
+    /// Stores a warning about the tunnel, for the log and its routes.
+    fn warn(&self, warning: Option<String>, cx: &mut UnitContext<'_>) {
         if let Some(served) = cx.index.memory_mut().served.get_mut(&self.source)
-            && served.rename_warning != warning
+            && served.warning != warning
         {
             cx.effects.warnings.extend(warning.clone());
-            served.rename_warning = warning;
+            served.warning = warning;
             cx.index.wake_every_route(cx.wakes);
         }
     }
@@ -196,11 +196,12 @@ impl Tunnel {
         send(takeover::record(&self.source, None, seen, cx)?)
     }
 
-    /// Releases a previous default tunnel once the new one is taken, and all hosts have left.
-    fn previous(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
+    /// Releases a previous default tunnel once the new one is taken, and all hosts and private routes have left.
+    fn previous(&self, id: &str, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (Some(served), Some(view)) = (cx.index.of(&self.source), cx.index.view()) else {
             return Ok(NextCheck::Forget);
         };
+        let name = served.tunnel.as_ref().map_or(id, |tunnel| &tunnel.name).to_owned();
         if served.rules.at < Some(view.at) {
             self.wake_dependents(cx);
         }
@@ -208,6 +209,15 @@ impl Tunnel {
         // A preview shows the rules that the tunnel loses, so it must not forget the tunnel.
         if !has_successor || cx.index.is_preview() || !cx.index.is_unused_and_empty(&self.source, &view) {
             return Ok(NextCheck::Wait);
+        }
+        if cx.index.settings().config.connector.is_some() && has_private_routes(id, seen)? {
+            let warning = format!(
+                "the previous default tunnel {name:?} keeps its cloudflared, because it has private routes; to finish the move, \
+                 point them at another tunnel"
+            );
+            self.warn(Some(warning), cx);
+            // They may be moved in the dashboard, which triggers no event.
+            return Ok(NextCheck::Unsettled(POLL_INTERVAL_MAX));
         }
         send(takeover::record(&self.source, None, seen, cx)?)
     }
