@@ -101,10 +101,10 @@ impl Publisher {
         self.publish(kind, object, &Event { normal: event.normal || is_delayed, ..event.clone() });
     }
 
-    /// Queues an Event whose name depends only on its content and on `since`, so that two processes create it once.
-    pub(super) fn publish_once(&self, of: &ApiResource, object: &Resource, event: &Event, since: &str) {
+    /// Queues an Event whose name depends only on its reason and on `identity`, so that two processes create it once.
+    pub(super) fn publish_once(&self, of: &ApiResource, object: &Resource, event: &Event, identity: &str) {
         let ClockAndMetrics { clock, metrics } = &self.clock_and_metrics;
-        self.queue(event_object(of, object, event, &since, MicroTime(clock()), &self.instance), metrics);
+        self.queue(event_object(of, object, event, &identity, MicroTime(clock()), &self.instance), metrics);
     }
 
     /// Queues an Event about an object of any kind. Every call creates a new Event, even if its content is the same.
@@ -112,7 +112,7 @@ impl Publisher {
         let ClockAndMetrics { clock, metrics } = &self.clock_and_metrics;
         // The name includes the time, because two Events can occur at the same resource version.
         let now = clock();
-        let name = (&object.metadata.resource_version, now);
+        let name = (&object.metadata.resource_version, now, &event.note);
         self.queue(event_object(of, object, event, &name, MicroTime(now), &self.instance), metrics);
     }
 
@@ -132,7 +132,7 @@ impl Publisher {
         if may_repeat {
             self.publish_as(of, object, &early);
         } else {
-            self.publish_once(of, object, &early, "");
+            self.publish_once(of, object, &early, &event.note);
         }
     }
 
@@ -143,8 +143,8 @@ impl Publisher {
             return self.publish_as(of, object, event);
         }
         let ClockAndMetrics { clock, metrics } = &self.clock_and_metrics;
-        let version = event.normal.then_some(&object.metadata.resource_version);
-        self.queue(event_object(of, object, event, &version, MicroTime(clock()), &self.instance), metrics);
+        let identity = (event.normal.then_some(&object.metadata.resource_version), &event.note);
+        self.queue(event_object(of, object, event, &identity, MicroTime(clock()), &self.instance), metrics);
     }
 
     fn queue(&self, event: EventObject, metrics: &Metrics) {
@@ -224,14 +224,14 @@ fn event_object(
     of: &ApiResource,
     object: &Resource,
     event: &Event,
-    version: &impl Hash,
+    identity: &impl Hash,
     now: MicroTime,
     instance: &str,
 ) -> EventObject {
     let meta = &object.metadata;
     let namespace = if meta.namespace.is_empty() { CLUSTER_NAMESPACE } else { &meta.namespace };
     let mut hasher = DefaultHasher::new();
-    (&meta.uid, version, event.reason.name(), &event.note).hash(&mut hasher);
+    (&meta.uid, identity, event.reason.name()).hash(&mut hasher);
     let finding = event.finding.as_ref().map(|finding| finding.to_annotation());
     if let Some(finding) = &finding {
         finding.hash(&mut hasher);
@@ -339,6 +339,6 @@ mod tests {
             "one Event keeps its name when it is written again"
         );
         assert_ne!(named("behind", 1), named("behind", 2));
-        assert_ne!(named("behind", 1), named("further behind", 1));
+        assert_eq!(named("behind", 1), named("further behind", 1), "the caller decides what tells two apart");
     }
 }

@@ -171,6 +171,7 @@ impl ReferenceWatch {
                     note: as_text(&ready["message"]).to_owned(),
                     finding: None,
                 };
+                // The message may have changed since an earlier process warned.
                 let since = as_text(&ready["lastTransitionTime"]);
                 self.events.publish_once(&api_resource(kinds::kind(member.kind)?), &object, &event, since);
             }
