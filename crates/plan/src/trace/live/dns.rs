@@ -118,9 +118,9 @@ impl Corrector<'_> {
     fn follow(&mut self, zone: &Zone) {
         let (declared, resolved) = (self.declared, self.live.resolve(zone, self.host));
         let domains = self.facts.hosts.get(self.host).map_or(&[][..], |named| &named.domains);
-        let has_domain = !domains.is_empty();
         // A dry run does not see the record that Cloudflare creates for a custom domain. A Pages domain gets none.
-        let is_unseen = self.live.is_predicted && domains.iter().any(|domain| domain.has_record);
+        let is_unseen =
+            self.live.is_predicted && domains.iter().any(|domain| domain.has_record && domain.is_attached);
         let has_balancers = self.live.balancers.contains_key(&zone.id);
         // Without the ID of a tunnel, nothing tells its address from another's.
         let lacks_id = declared.tunnels.iter().any(|through| self.facts.tunnel_id(&through.tunnel).is_none());
@@ -149,6 +149,8 @@ impl Corrector<'_> {
         }
         let way = &mut self.result.way;
         (way.is_proxied, way.is_outdated, way.is_unwritten) = (resolved.is_proxied, false, false);
+        // Pages also answers through a record that is not proxied.
+        let has_domain = domains.iter().any(|domain| domain.has_record);
         let needs_proxy = !way.tunnels.is_empty() || has_domain && declared.asks_for_record;
         if resolved.is_proxied == Some(false) && needs_proxy {
             let why = "it is not proxied in Cloudflare, but its target needs the proxy";

@@ -298,3 +298,40 @@ fn a_pages_domain_becomes_public_with_its_record_and_not_with_any_other() {
         gate(world, &[], &own).await.fails(&["strangers would reach docs.example.com"]);
     });
 }
+
+#[test]
+fn a_pages_domain_loses_its_login_but_stays_up_without_the_proxy() {
+    let domain = "projectRef: {name: docs}, name: docs.example.com";
+    let login =
+        format!("domain: docs.example.com, policies: [{{name: Me, decision: allow, include: [{ME}]}}]");
+    let cname =
+        |proxied| record("docs", &format!("type: CNAME, content: docs.pages.dev, proxied: {proxied}"));
+    let site = resource("PagesProject", "docs", "name: docs, productionBranch: main")
+        + &object(kinds::names::API_VERSION, "PagesDomain", "docs", domain)
+        + &resource("AccessApplication", "docs", &login);
+    installed(&(site + &cname(true)), async |world| {
+        let verdict = gate(world, &[], &cname(false)).await;
+        verdict.fails(&["docs.example.com", "becomes public"]);
+        assert!(!verdict.text.contains("goes down"), "{}", verdict.text);
+    });
+}
+
+#[test]
+fn a_paused_custom_domain_that_is_not_attached_fails_no_other_edit() {
+    let site = resource("WorkerScript", "api", "name: api, script: 'export default {}'");
+    installed(&site, async |world| {
+        let spec = json!({
+            "hostname": "api.example.com",
+            "workerScriptRef": { "name": "api" },
+            "zoneRef": { "name": "example-com" },
+        });
+        let paused = json!({
+            "apiVersion": kinds::names::API_VERSION,
+            "kind": "WorkerCustomDomain",
+            "metadata": { "name": "api", "namespace": "default", "annotations": { kinds::names::PAUSED: "true" } },
+            "spec": spec,
+        });
+        world.kubernetes.apply(paused).unwrap();
+        gate(world, &[], &store()).await.passes(&["1 to create"]);
+    });
+}
