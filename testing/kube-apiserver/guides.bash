@@ -60,6 +60,8 @@ operator_waits_for_its_crds() {
 lacks_field() { k explain "${1%.*}" && ! k explain "$1"; }
 
 resources_move_with_their_policies() {
+    local credentials
+    credentials=$(k get -n old secret/deploy -o 'jsonpath={.data}')
     quietly create namespace moved
     k get -n old {configmap,secret}/counter -o yaml | sed 's/namespace: old/namespace: moved/' | quietly create -f -
     quietly annotate -n old d1database/orders kflare.dev/deletion-policy=retain
@@ -68,6 +70,7 @@ resources_move_with_their_policies() {
     FROM=old TO=moved follow docs/operations.md '^## Move resources' '^## '
     # One upload for each Worker.
     cloudflare_writes_are 2
+    field_is '{.data}' "$credentials" -n moved secret/deploy || fail "the service token has lost its secret"
     # The zone has been active, so its deletion would wait.
     quietly annotate -n moved zones --all kflare.dev/deletion-policy=delete
     quietly delete --wait=false -n moved -f "$scratch/moved.json"

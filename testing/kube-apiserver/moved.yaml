@@ -1,5 +1,15 @@
 ---
 apiVersion: kflare.dev/v1alpha1
+kind: AccessServiceToken
+metadata:
+  name: deploy
+  namespace: old
+spec:
+  accountRef:
+    name: main
+  name: deploy
+---
+apiVersion: kflare.dev/v1alpha1
 kind: CacheRule
 metadata:
   name: static-files
