@@ -27,11 +27,20 @@ advance 5m
 expect deployment/one-cloudflared -n edge gone
 expect secret/one-cloudflared -n edge gone
 expect poddisruptionbudget/one-cloudflared -n edge gone
+expect tunnel/one -n edge gone
+expect namespace/apps gone
+";
+
+const REMOVED: &str = "
 expect cf record a.example.com absent
 expect cf record _ctic_managed.a.example.com absent
 expect cf tunnel one absent
-expect tunnel/one -n edge gone
-expect namespace/apps gone
+";
+
+/// A deleted namespace waits only two minutes for the routes of its Tunnel. Applying it again must then restore their hosts.
+const KEPT: &str = "
+expect cf record a.example.com CNAME content=@tunnel/one
+expect kept 1
 ";
 
 fn orders([one, two, three]: [&str; 3]) -> [[&str; 3]; 6] {
@@ -65,14 +74,16 @@ async fn play(text: &str) -> Result<(), Box<Failure>> {
 const SCRIPTS_BUDGET: usize = 5;
 
 #[test]
-fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_record_no_finalizer_and_no_connector() {
+fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_finalizer_and_no_connector() {
     let mut scripts = Vec::new();
     for (tunnel, last) in [("tunnel/one -n edge", ""), ("namespace/edge", "expect namespace/edge gone")] {
         for order in orders(["namespace/apps", "ingressclass/one", tunnel]) {
             for pause in ["", "advance 100ms\n", "advance 30s\n", "advance 5m\n", "crash\nstart\n"] {
                 let deletions: String = order.iter().map(|what| format!("delete {what}\n{pause}")).collect();
                 let waits = "advance 30s\n".repeat(12);
-                scripts.push(format!("{}{deletions}{waits}{END}{last}", SCENE.trim_start()));
+                let is_kept = order[0] == "namespace/edge" && pause == "advance 5m\n";
+                let objects = if is_kept { KEPT } else { REMOVED };
+                scripts.push(format!("{}{deletions}{waits}{END}{objects}{last}", SCENE.trim_start()));
             }
         }
     }
