@@ -89,13 +89,19 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         match member.live {
             Observed::Unread => return Ok(Step::Reading),
             Observed::Absent(began) => {
-                return lag::recently_written(snapshot, id, began).map(|()| release(member));
+                lag::recently_written(snapshot, id, began)?;
+                return Ok(only_copy::discard(member)?.unwrap_or_else(|| release(member)));
             }
             Observed::Seen(..) | Observed::Failed(_) => {}
         }
     }
     guards::BEFORE_READING.iter().try_for_each(|guard| guard(task))?;
-    only_copy::discard(member)?.map_or_else(|| (shape::of(member.kind).delete)(task, context), Ok)
+    if member.progress.delete.done
+        && let Some(step) = only_copy::discard(member)?
+    {
+        return Ok(step);
+    }
+    (shape::of(member.kind).delete)(task, context)
 }
 
 /// Holds a member that others use, unless they have no use for its object or wait for another resource to adopt it.

@@ -92,9 +92,12 @@ pub(crate) fn check(member: &Member) -> Result<Option<Step>, Hold> {
     Ok(is_missing.then_some(Step::Kubernetes(Write::CheckSecret, patch)))
 }
 
-/// Plans the delete of the member's Secret, once its object has been deleted.
+/// Plans the delete of the member's Secret. Call it only once the object is gone.
 pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
-    for key in member.kept.keys().filter(|_| member.progress.delete.done && member.kind.once().is_some()) {
+    if member.kind.once().is_none() {
+        return Ok(None);
+    }
+    for key in member.kept.keys() {
         if let Some(own) = secret(member, key)?.filter(|it| is_owned(member, it) && !it.secret.is_deleting())
         {
             return Ok(Some(issued_secret::withdraw(key.clone(), own)));
