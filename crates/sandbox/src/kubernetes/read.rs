@@ -93,8 +93,7 @@ impl Token {
 /// A byte as Go quotes it in an error about JSON.
 fn quoted_byte(byte: u8) -> String {
     match byte {
-        0..=0x1f | 0x7f => format!("\\x{byte:02x}"),
-        0x80..=0xa0 | 0xad => format!("\\u{byte:04x}"),
+        0..=0x1f | 0x7f.. => format!("\\x{byte:02x}"),
         _ => char::from(byte).to_string(),
     }
 }
