@@ -80,8 +80,9 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(FIRST_LOGIN_SEED..FIRST_LOGIN_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().map(|(seed, _)| *seed))
         .collect();
+    // Shrinking one seed can take longer than running all. `cargo xtask sim` does that on request.
     let failures = all(&seeds, |seed| {
-        run_seed(*seed, true, for_seed).err().map(|failure| failure.to_string()).into_iter().collect()
+        run_seed(*seed, false, for_seed).err().map(|failure| failure.to_string()).into_iter().collect()
     });
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
 }
