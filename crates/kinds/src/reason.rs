@@ -29,7 +29,7 @@ reasons! {
     HandedOff => None,
     /// Event: a deleted resource or route left something in Cloudflare, because another cluster holds it. If that cluster
     /// is gone, run `kflare clusters forget`. On a new DNSRecord: a lost cluster's record of that name and type still answers.
-    /// On a route: its rule stays in another tunnel too, because a LoadBalancer sends the host there. In a Namespace that is
+    /// On a route: its rule stays in another tunnel too, because a LoadBalancer sends the host there, or a previous default tunnel keeps its cloudflared for private routes. In a Namespace that is
     /// being deleted: kflare has kept the object instead of waiting, and `kflare check` lists it.
     ObjectKept => None,
     /// Event: a deletion, or an edit that removes a login, went ahead although the deletion guards could not check

@@ -40,6 +40,13 @@ impl Index {
         previous.filter_map(|(_, served)| served.tunnel.as_ref())
     }
 
+    /// Says why each previous tunnel that has no host left still has a cloudflared.
+    pub(crate) fn previous_warnings(&self) -> impl Iterator<Item = &String> {
+        let previous =
+            self.memory.served.iter().filter(|(source, _)| matches!(source, TunnelSource::Previous(_)));
+        previous.filter_map(|(_, served)| served.warning.as_ref())
+    }
+
     /// Goes on managing a tunnel that the Lease records for an earlier name.
     pub(crate) fn add_previous(&mut self, tunnel: TunnelName, wakes: &mut Wakes) {
         if self.source_of(&tunnel.id).is_some() {

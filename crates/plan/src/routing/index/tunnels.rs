@@ -60,7 +60,7 @@ pub(crate) struct ManagedTunnel {
     pub(crate) tunnel: Option<TunnelName>,
     /// When this process created the default tunnel.
     pub(crate) created: Option<Moment>,
-    /// The last logged warning: the default tunnel has another name than the flags, or a previous one has private routes.
+    /// The warning for routes: the default tunnel has another name than the flags, or a previous one has private routes.
     pub(crate) warning: Option<String>,
     /// Why the tunnel does not exist, or why no API call can be made for it.
     pub(crate) failure: Option<Notice>,

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use cf_api::error::Class as ErrorClass;
 use kinds::json::as_items;
 use kinds::names::routing::TUNNEL_KIND;
 
-use super::step::{Flow, end};
+use super::step::{Flow, NextStep, end};
 use super::unit::UnitContext;
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, RegistryStage, takeover};
 use crate::NextCheck;
@@ -86,15 +87,24 @@ fn has_only_foreign_hosts(id: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flo
     Ok(!hosts.is_empty() && hosts.iter().all(|host| !named.contains(host.as_str())))
 }
 
-/// Whether enrolled devices reach a network or a hostname through a tunnel.
-pub(super) fn has_private_routes(id: &str, seen: &Answers) -> Flow<bool> {
+/// Returns the cause and its fix if enrolled devices reach a network or a hostname through a tunnel, or may do so.
+pub(super) fn why_cloudflared_stays(id: &str, seen: &Answers) -> Flow<Option<&'static str>> {
     for endpoint in [Endpoint::PrivateNetworks(id.to_owned()), Endpoint::PrivateHostnames(id.to_owned())] {
         let doing = "list the private routes of the previous default tunnel";
-        if !seen.list(&TunnelSource::Default, endpoint, doing)?.is_empty() {
-            return Ok(true);
+        match seen.list(&TunnelSource::Default, endpoint, doing) {
+            Ok(routes) if routes.is_empty() => {}
+            Ok(_) => {
+                return Ok(Some("it has private routes; to finish the move, point them at another tunnel"));
+            }
+            Err(NextStep::Done(Err(error))) if error.class == Some(ErrorClass::Forbidden) => {
+                return Ok(Some(
+                    "kflare may not check it for private routes; give the token Cloudflare One Networks: Read on the account",
+                ));
+            }
+            Err(step) => return Err(step),
         }
     }
-    Ok(false)
+    Ok(None)
 }
 
 /// A user may have edited the Lease, and other text could address another endpoint.

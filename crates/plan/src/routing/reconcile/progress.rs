@@ -180,6 +180,16 @@ impl Index {
             renamed
                 .map(|text| Notice::of_source(Severity::Advisory, Reason::TunnelRenamed, Scope::All, text)),
         );
+        if self.of(&TunnelSource::Default).is_some_and(|default| default.tunnel == served.tunnel) {
+            for text in self.previous_warnings() {
+                notices.push(Notice::of_source(
+                    Severity::Advisory,
+                    Reason::ObjectKept,
+                    Scope::All,
+                    text.clone(),
+                ));
+            }
+        }
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
         let Some(account) = &served.account else { return notices };

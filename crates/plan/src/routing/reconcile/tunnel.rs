@@ -11,7 +11,7 @@ use kinds::Key;
 use kinds::names::routing::TUNNEL_KIND;
 use serde_json::Value;
 
-use super::previous_tunnels::{self, has_private_routes, is_tunnel_id};
+use super::previous_tunnels::{self, is_tunnel_id, why_cloudflared_stays};
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, takeover};
@@ -210,13 +210,14 @@ impl Tunnel {
         if !has_successor || cx.index.is_preview() || !cx.index.is_unused_and_empty(&self.source, &view) {
             return Ok(NextCheck::Wait);
         }
-        if cx.index.settings().config.connector.is_some() && has_private_routes(id, seen)? {
-            let warning = format!(
-                "the previous default tunnel {name:?} keeps its cloudflared, because it has private routes; to finish the move, \
-                 point them at another tunnel"
+        if cx.index.settings().config.connector.is_some()
+            && let Some(why) = why_cloudflared_stays(id, seen)?
+        {
+            self.warn(
+                Some(format!("the previous default tunnel {name:?} keeps its cloudflared, because {why}")),
+                cx,
             );
-            self.warn(Some(warning), cx);
-            // They may be moved in the dashboard, which triggers no event.
+            // The cause may end in the dashboard, which triggers no event.
             return Ok(NextCheck::Unsettled(POLL_INTERVAL_MAX));
         }
         send(takeover::record(&self.source, None, seen, cx)?)
