@@ -8,6 +8,17 @@ use serde::Deserialize;
 
 use super::audit::Use;
 
+/// The permissions that no scenario in real time can use.
+const USED_ELSEWHERE: [&str; 2] = [
+    // For the commands in the operator's Pod, which `.ci/kube-apiserver --quick-start` runs.
+    "list events.events.k8s.io",
+    // For a changed tunnel name, which needs a restart with other flags.
+    "delete deployments.apps controlled-cloudflared-connector-interim in kflare-system",
+];
+
+/// The roles name the CRD of every kind, because each deletion reads that of its own kind.
+const CRDS: &str = "customresourcedefinitions";
+
 /// One permission of a role.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Grant {
@@ -102,7 +113,14 @@ impl Grant {
 
 /// What was granted and never used, and what was used without a grant of these roles.
 pub(super) fn compare(grants: &BTreeSet<Grant>, uses: &BTreeSet<Use>) -> (Vec<String>, Vec<String>) {
-    let unused = grants.iter().filter(|grant| !uses.iter().any(|used| grant.allows(used)));
+    let is_used = |grant: &Grant| {
+        let mut wanted = grant.clone();
+        if wanted.resource == CRDS {
+            wanted.name.clear();
+        }
+        USED_ELSEWHERE.contains(&grant.text().as_str()) || uses.iter().any(|used| wanted.allows(used))
+    };
+    let unused = grants.iter().filter(|grant| !is_used(grant));
     let ungranted = uses.iter().filter(|used| !grants.iter().any(|grant| grant.allows(used)));
     (unused.map(Grant::text).collect(), ungranted.map(|used| format!("{used:?}")).collect())
 }
@@ -142,6 +160,24 @@ rules:
         let [verb, group, resource, namespace, name] =
             [verb, group, resource, namespace, name].map(str::to_owned);
         Use { verb, group, resource, namespace, name }
+    }
+
+    #[test]
+    fn an_excuse_covers_no_other_verb() {
+        let roles = "
+kind: ClusterRole
+metadata: {name: kflare}
+rules:
+- {apiGroups: [events.k8s.io], resources: [events], verbs: [list, watch]}
+- {apiGroups: [x], resources: [customresourcedefinitions], resourceNames: [a, b], verbs: [get, patch]}
+";
+        let uses = [used("get", "x", CRDS, "", "a")].into();
+        let expected = [
+            "watch events.events.k8s.io",
+            "patch customresourcedefinitions.x a",
+            "patch customresourcedefinitions.x b",
+        ];
+        assert_eq!(compare(&grants(roles).unwrap(), &uses).0, expected);
     }
 
     #[test]
