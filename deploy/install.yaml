@@ -15562,8 +15562,7 @@ spec:
       openAPIV3Schema:
         description: A LogpushJob sends the logs (docs/logpush.md) of a zone or the
           account to a destination. Cloudflare bills it by volume. `Ready` is true
-          when the job matches the spec, and its message says if Cloudflare cannot
-          deliver.
+          when the job matches the spec and Cloudflare reports no failed delivery.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::derived::{self, derived_hooks};
 use super::hooks;
+use crate::Reason;
 use crate::generated::access_service_token::KIND;
 use crate::json::text;
 use crate::table::Hooks;
@@ -18,7 +19,10 @@ pub(crate) const HOOKS: Hooks = hooks! {
             Ok(exported)
         },
     }
-    checks { disabled, has_leaked }
+    checks {
+        failing: |spec, token| Some((Reason::TokenDisabled, disabled(spec, token)?)),
+        has_leaked,
+    }
 };
 
 /// Cloudflare disables a token whose secret it has found in public. It stays disabled after a rotation.

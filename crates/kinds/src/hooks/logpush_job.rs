@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::derived::{self, derived_hooks};
 use super::{hooks, nested, rule};
+use crate::Reason;
 use crate::export::{Export, Exported, ZONE_SCOPE};
 use crate::generated::logpush_job::KIND;
 use crate::json::{as_text, items, text, without, without_nulls};
@@ -13,8 +14,8 @@ use crate::table::{Form, Hooks, Parents, SpecError, invalid};
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical, preserve, export }
-    checks { refused, uncreatable }
-    messages { bills, waits_for }
+    checks { refused, uncreatable, failing }
+    messages { bills }
 };
 
 /// The options that Cloudflare fills in, with their values as JSON. The others default to empty.
@@ -106,10 +107,13 @@ fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>
     Ok(Some(exported.with_secret(export, "destinationSecretRef", "destination")))
 }
 
-fn waits_for(job: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
+/// Cloudflare drops the logs that it cannot deliver. It clears the error with the next batch that arrives.
+fn failing(_: &Value, job: &Value) -> Option<(Reason, String)> {
     let error =
         Some(text(job, "error_message")).filter(|error| !error.is_empty() && job["enabled"] == true)?;
-    Some(format!("Cloudflare cannot deliver the logs, so check the destination and its keys: {error}"))
+    let message =
+        format!("Cloudflare cannot deliver the logs, so check the destination and its keys: {error}");
+    Some((Reason::DestinationRejected, message))
 }
 
 fn bills(spec: &Value, change: Change<'_>) -> Option<String> {

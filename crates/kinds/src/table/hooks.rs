@@ -7,9 +7,9 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
-use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::upload::{self, Existing, Inputs, Upload};
+use crate::{Reason, Resource};
 
 /// A spec validation error that the CRD's own validation cannot detect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -187,8 +187,8 @@ groups! {
         is_usable: fn(response: &Value) -> bool = |_| false,
         /// Returns a message if a write would destroy data or widen access without the spec saying so.
         blocks: fn(update: &FieldUpdate<'_>) -> Option<String> = |_| None,
-        /// Returns a message if Cloudflare has turned off a credential that matches its spec. The resource is not Ready.
-        disabled: fn(spec: &Value, wire: &Value) -> Option<String> = |_, _| None,
+        /// Says why an object that matches its spec has stopped working. The resource is not Ready, and is polled.
+        failing: fn(spec: &Value, wire: &Value) -> Option<(Reason, String)> = |_, _| None,
         /// Whether the secret of a credential has leaked, so that a rotation must end it at once.
         has_leaked: fn(wire: &Value) -> bool = |_| false,
         /// For settings: returns a message if a toggle would overwrite one of the objects of [`super::Kind::parent_read`].

@@ -94,10 +94,10 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     }
     let update = if member.kind.content_routes().is_some() { upload::update } else { opening::update };
     match update(task, live, external)? {
-        Step::Done => match (member.kind.hooks.checks.disabled)(&member.object.spec, live) {
-            Some(why) => {
+        Step::Done => match (member.kind.hooks.checks.failing)(&member.object.spec, live) {
+            Some((reason, why)) => {
                 let retry_after = Some(limits::POLL_INTERVAL_MAX);
-                Err(Hold { retry_after, ..Hold::new(Reason::TokenDisabled, why) })
+                Err(Hold { retry_after, ..Hold::new(reason, why) })
             }
             None if !balancing::pending(task.snapshot, member).is_empty() => Ok(Step::Reading),
             None => parent_read::finish(member),

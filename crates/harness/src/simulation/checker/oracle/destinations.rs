@@ -104,6 +104,12 @@ pub(super) const LOGPUSH_JOB: Model = Model {
         same("destination", &live["destination_conf"], &secret_value(subject, "destinationSecretRef")?)?;
         same_if_set(subject, live, OUTPUT_OPTIONS)
     },
+    explains: |subject, reason| match reason {
+        "DestinationRejected" => LOGPUSH_JOB
+            .own(subject)
+            .is_some_and(|job| job.json["enabled"] == true && job.json["error_message"].is_string()),
+        _ => explains(subject, reason),
+    },
     ..COMMON
 };
 
