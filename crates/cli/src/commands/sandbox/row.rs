@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use harness::world::{World, gateway};
+use kinds::json::{items, text};
 use kinds::names::gateway::CONTROLLER;
 use kinds::names::ingress::FINALIZER;
 use kinds::names::routing::POOL_KIND;
@@ -114,6 +115,26 @@ impl Row {
         Some(Self { ready: "False".to_owned(), message, ..Self::new(kind, object) })
     }
 
+    /// Builds the row of an HTTPRoute whose Gateway is missing, and resembles one of `gateways` or has its name in another namespace.
+    /// Other missing Gateways usually belong to another team's manifests.
+    fn with_missing_gateway(route: &Value, gateways: &[Value]) -> Option<Self> {
+        let row = Self::new("HTTPRoute", route);
+        let keys = Vec::from_iter(gateways.iter().map(|gateway| Self::new("Gateway", gateway)));
+        let is_gateway = |parent: &&Value| parent["kind"].as_str().is_none_or(|kind| kind == "Gateway");
+        let message = items(&route["spec"], "parentRefs").iter().filter(is_gateway).find_map(|parent| {
+            let (namespace, name) =
+                (parent["namespace"].as_str().unwrap_or(&row.namespace), text(parent, "name"));
+            if keys.iter().any(|key| key.namespace == namespace && key.name == name) {
+                return None;
+            }
+            let nearest = kinds::spelling::nearest(name, keys.iter().map(|key| key.name.as_str()))?;
+            let meant =
+                keys.iter().filter(|key| key.name == nearest).max_by_key(|key| key.namespace == namespace)?;
+            Some(format!("Gateway {namespace}/{name} does not exist; did you mean {}?", meant.key()))
+        })?;
+        Some(Self { ready: "False".to_owned(), message, ..row })
+    }
+
     /// Builds the row of an object of Gateway API from its first problem, or else from its last condition.
     fn gateway(kind: &'static str, object: &Value) -> Self {
         let conditions = || gateway::conditions(object).flatten();
@@ -219,6 +240,9 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
         });
         rows.extend(ours.map(|one| Row::gateway(kind, &one)));
     }
+    let routes = world.kubernetes.list("HTTPRoute");
+    let unattached = routes.iter().filter(|route| gateway::conditions(route).next().is_none());
+    rows.extend(unattached.filter_map(|route| Row::with_missing_gateway(route, &gateways)));
     mark_down(&mut rows, world);
     rows
 }

@@ -230,6 +230,17 @@ spec: {name: example.co.uk, accountRef: {name: main}}
     assert!(error.is_none() && notes[0].contains("GatewayClass cloudflare-tunnel"), "{notes:?} {error:?}");
     let misspelled = sample.split_once("---").unwrap().1.replace("cloudflare-tunnel", "cloudflare-tunel");
     assert!(once(&misspelled).1.unwrap().contains("did you mean cloudflare-tunnel?"));
+    for (parent, is_mistake) in
+        [("name: wbe", true), ("{name: web, namespace: edge}", true), ("name: of-another-team", false)]
+    {
+        let (_, error) =
+            once(&sample.split_once("---").unwrap().1.replace("- name: web", &format!("- {parent}")));
+        assert_eq!(
+            error.map(|it| it.contains("did you mean default/web?")),
+            is_mistake.then_some(true),
+            "{parent}"
+        );
+    }
 }
 
 #[test]
