@@ -12,11 +12,11 @@ use super::{GatewayApi, Index, TunnelSource};
 use crate::limits::ROUTES_WITHOUT_DELAY_MAX;
 use crate::model::MemberId;
 use crate::routing::model::{HostOwnership, Role, Wakes, Watched};
-use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, LISTENER_SET};
 use crate::routing::source::gateway::{self, Effect, GATEWAYS, ROUTES};
 use crate::routing::source::interface::Children;
+use crate::routing::source::{RouteSource, restriction};
 
 impl Children for Index {
     fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_> {
@@ -145,6 +145,11 @@ impl Index {
             waiting.for_each(|(source, _)| self.wake_rules_of(source, wakes));
         }
         let after = self.object(of.kind, key);
+        let is_restricted = |route: &Resource| !restriction::keys(&route.metadata).is_empty();
+        if is_content && of.kind == HTTP_ROUTE.kind && before.into_iter().chain(&after).any(is_restricted) {
+            // Even another controller's route closes the paths that it restricts.
+            self.routes_changed(wakes);
+        }
         let Effect { mut is_global, is_grant, mut hosts, retained, statuses } =
             gateway::effect(of, [before, after.as_ref()], is_content, (&self.watched.topology, self));
         if is_content && of.kind == HTTP_ROUTE.kind && self.may_have_lost_login(key) {

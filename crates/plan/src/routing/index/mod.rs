@@ -21,7 +21,8 @@ pub mod holders;
 pub mod host_rules;
 pub(crate) mod https;
 pub(crate) mod last_sync;
-pub(crate) mod logins;
+mod left_behind;
+pub(super) mod logins;
 mod marks;
 pub(crate) mod mass_removal;
 mod memory;
@@ -399,11 +400,13 @@ impl Index {
             Role::Route => {
                 self.watched.routes_changed = self.watched.changes;
                 wakes.extend(RouteSource::of(kind).map(|from| from.member(key)));
-                if self.row(kind, key).is_some_and(|row| !row.is_prepared && row.application.is_none())
+                if self
+                    .row(kind, key)
+                    .is_some_and(|row| !row.is_prepared && row.application.is_none() && !row.was_restricted)
                     && !self.closes(kind, key)
                 {
                     // A route is not served until it has the finalizer. Adding it is another change, which queues
-                    // the rules. The paths of a protected one are closed before that.
+                    // the rules. The paths of a protected or restricted one are closed before that.
                     return;
                 }
             }

@@ -39,6 +39,7 @@ impl Index {
                 self.mark_foreign_rules(&mut view);
             }
         }
+        self.close_restricted_paths(&mut view);
         self.apply_logins(&mut view);
         Some(view)
     }

@@ -13,9 +13,9 @@ use kinds::{Key, Resource};
 use super::view::{Routed, RoutingView};
 use crate::model::version::{Source, is_newer};
 use crate::routing::model::{Required, SERVICE, SourceSettings, Watched, is_observed};
-use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::objects::GATEWAY;
+use crate::routing::source::{RouteSource, restriction};
 
 /// A cached object.
 #[derive(Clone, Debug)]
@@ -32,6 +32,8 @@ pub(crate) struct Row {
     pub(crate) parents: Box<[Key]>,
     /// The name of the application that protects the object. Empty if kflare creates it, or its annotation is wrong.
     pub(crate) application: Option<Box<str>>,
+    /// Whether this or an earlier version has another controller's restriction, so that its removal counts as a change too.
+    pub(super) was_restricted: bool,
     /// Whether the object has its source's finalizer.
     pub(crate) is_prepared: bool,
     /// Whether the object's management policy forbids writes.
@@ -120,6 +122,8 @@ impl Store {
                 Ok(Required::Named(key)) => key.name.as_str().into(),
                 Ok(Required::Login(_)) | Err(_) => Box::default(),
             }),
+            was_restricted: index.is_some_and(|row| row.was_restricted)
+                || from.is_some() && !restriction::keys(&object.metadata).is_empty(),
             is_prepared,
             is_observed: is_observed(&object),
             is_deleting: object.is_deleting(),

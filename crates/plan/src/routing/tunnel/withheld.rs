@@ -23,6 +23,10 @@ pub(super) fn closed(
     live: &[Value],
     notices: &mut Vec<(RouteKey, Notice)>,
 ) -> Vec<Arc<Exposed>> {
+    for one in all.iter().filter(|one| !one.is_elsewhere) {
+        let of_others = one.restrictions.iter().flat_map(|restrictions| &restrictions.closed_paths);
+        notices.extend(of_others.map(|notice| (one.route.key.clone(), notice.clone())));
+    }
     let mut all = all.to_vec();
     for one in all.iter_mut().filter(|one| !one.withheld.is_empty() && one.standing == RouteState::Served) {
         let Exposed { route, withheld, has_added_restriction, exposures, catch_all, .. } = Arc::make_mut(one);

@@ -133,12 +133,20 @@ impl<'e> Explainer<'e> {
         let outcomes = self.outcomes.get(&(route, &rule.host, path.trim_end_matches('/')));
         let failure = match outcomes {
             Some(outcomes) => outcomes.iter().find_map(|outcome| failure(outcome, &rule.service, route)),
-            // A default backend and the rule that closes an invalid expression have no path of the manifest.
+            // A default backend, and the rule that closes an invalid expression or a restricted path, have no path of the manifest.
             None => {
-                const CAUSES: [Reason; 3] =
-                    [Reason::BackendUnavailable, Reason::PathRefused, Reason::RuleSkipped];
+                const CAUSES: [Reason; 4] = [
+                    Reason::BackendUnavailable,
+                    Reason::PathRefused,
+                    Reason::RuleSkipped,
+                    Reason::AccessNotReady,
+                ];
                 let notices = facts.notices(&route.member(), &rule.host);
-                let notice = notices.into_iter().rfind(|notice| CAUSES.contains(&notice.reason));
+                let notice = notices.into_iter().rfind(|notice| {
+                    // The closed rule of a protected route is explained by its login.
+                    CAUSES.contains(&notice.reason)
+                        && !(notice.reason == Reason::AccessNotReady && rule.is_protected)
+                });
                 let is_cause =
                     |notice: &&Warning| notice.reason != Reason::RuleSkipped || rule.service == FAILED;
                 notice.filter(is_cause).map(|notice| Health::down(notice.reason, &notice.message))

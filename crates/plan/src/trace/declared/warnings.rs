@@ -113,7 +113,10 @@ impl OfRoute {
         let only_reported = [Reason::AccessNotReady, Reason::BackendUnavailable]
             .into_iter()
             .filter(|reason| !is_in_manifest(*reason))
-            .find_map(|reason| errors().find(|report| report.reason == reason));
+            // An error about one path has a rule of its own, and leaves the others alone.
+            .find_map(|reason| {
+                errors().find(|report| report.reason == reason && report.finding.path.is_none())
+            });
         let without_login = if facts.deleted.contains(route) {
             // A deleted route gets no notice, but its rule is closed all the same.
             Some(State::Warning.because("requests return 503, because the route lacks its application"))

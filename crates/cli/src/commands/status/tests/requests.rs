@@ -136,6 +136,19 @@ fn a_second_route_is_judged_by_what_its_requests_meet() {
 }
 
 #[test]
+fn a_restricted_path_that_is_left_with_another_controller_fails_alone() {
+    let class = object(
+        "apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: nginx}, spec: {controller: k8s.io/ingress-nginx}",
+    );
+    let admin = second(
+        "nginx",
+        "nginx.ingress.kubernetes.io/auth-type: basic",
+        &[("web", &path("/admin", "web", 80))],
+    );
+    assert_verdict(&(class + &admin), fails(&["kflare_host_down Ingress AccessNotReady"], "at /admin, "));
+}
+
+#[test]
 fn a_backend_of_another_kind_behind_a_published_gateway_is_no_missing_service() {
     in_world(options(), async |world| {
         serve_both(world, "").await;

@@ -39,6 +39,7 @@ pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
     if options.gateway != GatewayApi::Off {
         reader.watched("HTTPRoute").iter().for_each(|object| reader.route(object));
     }
+    reader.watched("Ingress").iter().for_each(|object| reader.restricted_ingress(object));
     reader.hosts.values_mut().for_each(Host::share_with_canaries);
     if options.has_host_owners() {
         reader.hosts.values_mut().for_each(keep_first_namespace);
@@ -182,6 +183,23 @@ impl Reader<'_> {
                     request(default),
                     manages_dns(object),
                 );
+            }
+        }
+    }
+
+    /// Adds the paths that ingress-nginx protects, which kflare closes even if it does not serve their Ingress.
+    fn restricted_ingress(&mut self, object: &Rc<Value>) {
+        if annotation(object, "nginx.ingress.kubernetes.io/auth-type").is_empty() {
+            return;
+        }
+        for rule in items(object, "/spec/rules") {
+            let Some(host) = self.hosts.get_mut(text(rule, "/host")) else { continue };
+            let Some(first) = host.paths.first().cloned() else { continue };
+            for entry in items(rule, "/http/paths") {
+                let request =
+                    |path| Request { path, backend: Backend::Rule, is_required: false, ..first.clone() };
+                host.paths
+                    .extend(samples(text(entry, "/path"), text(entry, "/pathType")).into_iter().map(request));
             }
         }
     }
