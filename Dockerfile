@@ -28,7 +28,8 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked \
     && target="$(cat /cpu)-unknown-linux-gnu" \
     && scripts/notices "$target" >/THIRD-PARTY-NOTICES \
     && cargo rustc --locked --profile dist --package kflare --bin kflare --target "$target" \
-        --config "target.$target.linker='$(cat /cpu)-linux-gnu-gcc'" -- -C target-feature=+crt-static \
+        --config "target.$target.linker='$(cat /cpu)-linux-gnu-gcc'" \
+        -- -C target-feature=+crt-static -C link-arg=-Wl,-z,pack-relative-relocs \
     && cp "target/$target/dist/kflare" /kflare
 
 FROM scratch AS files
