@@ -99,6 +99,9 @@ deploy() {
 uninstall() {
     local crds left
     crds=$(kubectl get crds -o name)
+    nothing_was_forbidden
+    # Without custom resources, the init container may not read the token's Secret or look for a freeze. It expects both refusals.
+    [ -n "$crds" ] || excuses=("get /api/v1/namespaces/$namespace/secrets/cloudflare-api" "list /apis/kflare.dev/v1alpha1/cloudflareaccounts")
     deploy upgrade --reuse-values --set prepareUninstall=true
     [ -z "$crds" ] || quietly kubectl delete cloudflare --all -A --timeout "${DEADLINE}s"
     # Helm deletes the roles while the last Pod is still running, so later requests may be forbidden.
@@ -162,9 +165,20 @@ tokens_are_hidden() {
     holds "no token is on a command line, in a Pod's spec or in a log"
 }
 
+# The requests that the API server may refuse, as VERB PATH.
+excuses=()
+
+# Prints the forbidden requests of the audit log on standard input that have no excuse.
+forbidden_requests() {
+    jq --raw-output --arg user "system:serviceaccount:$namespace:" 'select(.responseStatus.code == 403 and (.user.username | startswith($user)))
+        | "\(.verb) \(.requestURI | split("?")[0])" | select(IN($ARGS.positional[]) | not)' --args "${excuses[@]}"
+}
+
 nothing_was_forbidden() {
-    local forbidden
-    forbidden=$(jq --raw-output --arg user "system:serviceaccount:$namespace:" \
-        'select(.responseStatus.code == 403 and (.user.username | startswith($user))) | "\(.verb) \(.requestURI)"' "$audit")
+    local forbidden planted
+    planted=$(jq --null-input --arg name "$namespace" '{verb: "get", requestURI: "/api/v1/namespaces/\($name)/secrets/another",
+        responseStatus: {code: 403}, user: {username: "system:serviceaccount:\($name):kflare"}}')
+    [ -n "$(forbidden_requests <<<"$planted")" ] || fail "the excuses hide a planted refusal"
+    forbidden=$(forbidden_requests <"$audit")
     [ -z "$forbidden" ] || fail "the API server forbade these requests of kflare: $forbidden"
 }

@@ -15,8 +15,11 @@ grep -qF "tunnel ${address%%.*}" "$scratch/command.out" || fail "the connector h
 holds "the connector is available in the restricted namespace, with the token of that tunnel"
 
 eval "$(sed -n '/^kflare() {/,/^}/p' docs/install.md)"
-quietly kflare status web.example.com -o json
-jq --exit-status '.hosts[0].name == "web.example.com"' "$scratch/command.out" >/dev/null || fail "kflare status: $(cat "$scratch/command.out")"
+# The Service has no Pods, so the host is down, and the exit code 2 must pass through kubectl.
+code=0
+kflare status web.example.com -o json >"$scratch/status.json" 2>"$scratch/status.err" || code=$?
+jq --exit-status --argjson code "$code" '$code == 2 and .hosts[0].name == "web.example.com"' "$scratch/status.json" >/dev/null ||
+    fail "kflare status exited with $code: $(cat "$scratch"/status.*)"
 kubectl create ingress new --class cloudflare-tunnel --rule 'new.example.com/*=web:80' --dry-run=client -o yaml >"$scratch/new.yaml"
 kflare plan -n default -f - <"$scratch/new.yaml" >"$scratch/plan.out" 2>&1 || [ "$?" -eq 2 ] || fail "kflare plan: $(cat "$scratch/plan.out")"
 grep -q 'new.example.com.*public' "$scratch/plan.out" || fail "kflare plan: $(cat "$scratch/plan.out")"
