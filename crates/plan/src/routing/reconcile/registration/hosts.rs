@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::names::TAKE_FROM;
 
 use super::entries::{self, register};
+use crate::RouteKey;
 use crate::dns::batches::deletes;
 use crate::dns::{HostOutcome, HostPlan, host_entry, host_object};
 use crate::model::access;
@@ -43,16 +44,22 @@ impl<'a> ZoneHosts<'a> {
         if !self.index.settings().has_registry {
             return BTreeMap::new();
         }
-        let hosts = self.desired.named_by.keys();
-        hosts.filter_map(|host| Some((host.as_str(), self.take_from(host)?))).collect()
+        // A route is parsed once, because it may have thousands of hosts.
+        let mut owners = BTreeMap::new();
+        let mut by_host = BTreeMap::new();
+        for (host, oldest_first) in &self.desired.named_by {
+            let mut routes = oldest_first.iter();
+            let owner =
+                routes.find_map(|route| owners.entry(route).or_insert_with(|| self.take_from(route)).clone());
+            by_host.extend(owner.map(|owner| (host.as_str(), owner)));
+        }
+        by_host
     }
 
-    /// Returns `kflare.dev/take-from` of the oldest route of a host whose namespace may use the account.
-    fn take_from(&self, host: &str) -> Option<String> {
-        self.desired.named_by.get(host)?.iter().find_map(|route| {
-            let owner = self.index.object(route.kind, &route.key())?.annotation(TAKE_FROM)?.to_owned();
-            self.may_use_account(&route.namespace).then_some(owner)
-        })
+    /// Returns `kflare.dev/take-from` of a route whose namespace may use the account.
+    fn take_from(&self, route: &RouteKey) -> Option<String> {
+        let owner = self.index.object(route.kind, &route.key())?.annotation(TAKE_FROM)?.to_owned();
+        self.may_use_account(&route.namespace).then_some(owner)
     }
 
     fn may_use_account(&self, namespace: &str) -> bool {
