@@ -193,7 +193,7 @@ impl Cache {
         waiting.filter_map(|id| self.external_id(id.kind, &id.key).map(str::to_owned)).collect()
     }
 
-    fn blocked(&self, kind: &'static Kind, reason: Reason) -> impl Iterator<Item = MemberId> {
+    pub(crate) fn blocked(&self, kind: &'static Kind, reason: Reason) -> impl Iterator<Item = MemberId> {
         self.stores.get(kind.name).into_iter().flat_map(move |store| {
             let keys = store.blocked_by_cloudflare.iter().map(|(_, key)| key);
             let has_reason = move |key: &&Key| {

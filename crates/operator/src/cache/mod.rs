@@ -115,7 +115,7 @@ pub struct Cache {
     pub(crate) left_behind: BTreeSet<String>,
     stores: BTreeMap<&'static str, Store>,
     children: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
-    /// The subset of `children` that is not Ready.
+    /// The subset of `children` that is not Ready, except the deletions that await a successor.
     unready: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// Members that have a creating annotation but no external ID label yet.
     unanswered: BTreeSet<MemberId>,
@@ -336,7 +336,7 @@ impl Cache {
         self.children.get(&(kind, key.clone())).into_iter().flatten()
     }
 
-    /// The objects that refer to this one and are not Ready.
+    /// The objects that refer to this one and are not Ready, except the deletions that await a successor.
     pub fn unready_children(&self, kind: &'static str, key: &Key) -> impl Iterator<Item = &MemberId> {
         self.unready.get(&(kind, key.clone())).into_iter().flatten()
     }
@@ -440,7 +440,7 @@ impl Cache {
     fn insert_row(&mut self, member: &MemberId, row: Box<Row>) {
         for (kind, key) in &row.seen.references {
             self.children.entry((kind, key.clone())).or_default().insert(member.clone());
-            if !row.ready {
+            if !row.ready && !row.awaits_successor() {
                 self.unready.entry((kind, key.clone())).or_default().insert(member.clone());
             }
         }

@@ -64,6 +64,11 @@ impl Row {
         claim.into_iter().chain(recorded)
     }
 
+    /// Whether the object's deletion waits for a successor. During the grace period, that is every object of a mass deletion.
+    pub(super) fn awaits_successor(&self) -> bool {
+        self.going && self.readiness.reason() == Reason::AwaitingSuccessor.name()
+    }
+
     /// Whether the object is a DNSRecord that takes its content from a Secret.
     pub(super) fn has_secret_content(&self, kind: &Kind) -> bool {
         kind.name == names::routing::RECORD_KIND && !self.secrets.is_empty()

@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
-use kinds::Key;
 use kinds::table::Grouping;
+use kinds::{Key, Reason};
 use plan::routing::model::zone_kind;
 use plan::{MemberId, UnitKey};
 use tokio::time::Instant;
@@ -96,6 +96,12 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     let claimed = change.before.as_ref().and_then(|seen| seen.claim.as_ref());
     let claims = change.after.as_ref().and_then(|seen| seen.claim.as_ref());
     let lets_go = claimed.is_some() && claimed != claims;
+    if let Some(kind) =
+        kinds::kind(change.member.kind).filter(|_| change.after.is_none() && claimed.is_none())
+    {
+        // It may be the successor that a deletion waits for. Those have no object yet.
+        woken.extend(cache.blocked(kind, Reason::AwaitingSuccessor));
+    }
     for seen in change.before.iter().filter(|_| change.after.is_none() || lets_go) {
         for (kind, key) in &seen.references {
             let parent = MemberId { kind, key: key.clone() };

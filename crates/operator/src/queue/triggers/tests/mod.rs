@@ -166,6 +166,23 @@ fn a_sibling_does_not_wake_a_deletion_that_waits_for_its_own_children() {
 }
 
 #[test]
+fn only_a_sibling_without_an_object_wakes_a_deletion_that_awaits_a_successor() {
+    let condition = json!({"type": "Ready", "status": "False", "reason": "AwaitingSuccessor"});
+    let waiting = json!({"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}, "status": {"conditions": [condition]}});
+    for (has_object, expected) in [(true, &[][..]), (false, &["DNSRecord of 0123: b"])] {
+        let (mut tree, sibling) = (Tree::new(), member("DNSRecord", "default", "a"));
+        tree.change(&zone(), &ready(), true);
+        if has_object {
+            tree.change(&sibling, &json!({"metadata": {"labels": {"kflare.dev/record-id": "r1"}}}), true);
+        }
+        tree.change(&member("DNSRecord", "default", "b"), &waiting, true);
+        tree.woken();
+        tree.delete(&sibling);
+        assert_eq!(tree.woken(), expected);
+    }
+}
+
+#[test]
 fn an_edit_that_was_carried_out_wakes_who_may_want_what_the_object_was() {
     let mut tree = Tree::new();
     tree.change(&zone(), &ready(), true);
