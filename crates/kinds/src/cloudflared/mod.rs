@@ -13,6 +13,7 @@ mod json_object;
 mod origin;
 #[cfg(test)]
 mod properties;
+mod rule;
 mod service;
 mod validation;
 
@@ -25,5 +26,6 @@ pub(crate) use expression::unicode::is_printable;
 pub use expression::{EXPRESSION_BYTES_MAX, ExpressionError, PathExpression};
 pub use hidden::{HiddenRule, hidden_rules};
 pub use hostname::{check_hostname, host_header_problem};
-pub use service::{check_service, is_beside_connector};
+pub use rule::{LiveRule, RequiredToken};
+pub use service::{check_service, error_status, fixed_status, forwards, is_beside_connector};
 pub use validation::{Cause, Expected, FieldPath, RULES_MAX, ValidationError};

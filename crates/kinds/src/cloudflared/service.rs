@@ -35,7 +35,7 @@ impl Service {
         if SOCKETS.iter().any(|prefix| text.starts_with(prefix)) || HELLO_WORLD.contains(&text) {
             return Ok(Self::Web);
         }
-        if let Some(code) = text.strip_prefix(STATUS) {
+        if let Some(code) = fixed_status(text) {
             return if is_status(code) { Ok(Self::Status) } else { Err(Cause::Status) };
         }
         if text == SOCKS_PROXY {
@@ -61,6 +61,24 @@ impl Service {
 /// Fails if cloudflared would reject the service.
 pub fn check_service(service: &str) -> Result<(), Cause> {
     Service::parse(service, false).map(|_| ())
+}
+
+/// Returns the status with which cloudflared answers by itself for this service, if it does.
+#[must_use]
+pub fn fixed_status(service: &str) -> Option<&str> {
+    service.strip_prefix(STATUS)
+}
+
+/// Returns the [`fixed_status`] if it is an error.
+#[must_use]
+pub fn error_status(service: &str) -> Option<&str> {
+    fixed_status(service).filter(|status| status.starts_with(['4', '5']))
+}
+
+/// Whether a rule with this service passes requests on.
+#[must_use]
+pub fn forwards(service: &str) -> bool {
+    fixed_status(service).is_none()
 }
 
 /// Whether the service is local to cloudflared: a Unix socket, `localhost`, or a loopback or unspecified address.

@@ -3,6 +3,7 @@
 //! The registry lists such a login only until its cluster is forgotten. The mark lasts as long as the tunnel. It is an origin
 //! setting, which cloudflared ignores for a rule that answers by itself.
 
+use kinds::cloudflared::{LiveRule, fixed_status};
 use serde_json::{Value, json};
 
 const SETTING: &str = "httpHostHeader";
@@ -10,12 +11,12 @@ const VALUE: &str = "login-required.kflare.invalid";
 
 /// Whether a rule has the mark. On a rule with a backend, the setting is the user's own.
 pub(crate) fn is_marked(rule: &Value) -> bool {
-    rule["originRequest"][SETTING] == VALUE && is_failure(rule["service"].as_str().unwrap_or_default())
+    rule["originRequest"][SETTING] == VALUE && is_failure(LiveRule::read(rule).service)
 }
 
 /// Whether a rule with this service answers with an error in place of a backend.
 pub(crate) fn is_failure(service: &str) -> bool {
-    matches!(service, "http_status:500" | "http_status:503")
+    matches!(fixed_status(service), Some("500" | "503"))
 }
 
 pub(crate) fn add(rule: &mut Value) {

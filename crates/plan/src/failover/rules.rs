@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use kinds::json::{items, text};
+use kinds::cloudflared::LiveRule;
+use kinds::json::items;
 use serde_json::Value;
 
 use super::login_mark;
@@ -53,21 +54,18 @@ impl Rule {
         config: &'c Value,
     ) -> impl Iterator<Item = (Self, &'c str)> {
         items(config, "ingress").iter().map(move |json| {
-            let field = |name| Some(text(json, name)).filter(|value| !value.is_empty());
-            let (host, path, service) =
-                (field("hostname").filter(|host| *host != "*"), field("path"), text(json, "service"));
-            let status = service.strip_prefix("http_status:");
+            let rule = LiveRule::read(json);
+            let (host, path, service) = (rule.host.filter(|host| *host != "*"), rule.path, rule.service);
+            let status = rule.status();
             let answer = match status {
                 None if !registry.lacks_backend(registry.rule(tunnel, host, path)) => Answer::Backend,
                 Some(_) if !login_mark::is_failure(service) => Answer::Refusal,
                 _ => Answer::Failure,
             };
-            let access = json.pointer("/originRequest/access").or(config.pointer("/originRequest/access"));
-            let has_check = access.is_some_and(|access| access["required"] == true);
             let login = match answer {
                 Answer::Refusal if matches!(status, Some("401" | "403")) => Login::Written,
                 Answer::Refusal => Login::None,
-                _ if has_check || login_mark::is_marked(json) => Login::Written,
+                _ if rule.has_check() || login_mark::is_marked(json) => Login::Written,
                 _ if !registry.asks_for_login(tunnel, host, path) => Login::None,
                 _ if status.is_some() => Login::Registered,
                 _ => Login::Pending,

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kinds::cloudflared::RequiredToken;
 use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{canonical, matches_pattern};
 use kinds::json::{as_items, as_text};
@@ -118,8 +119,7 @@ pub(super) struct WrittenRule {
 
 impl WrittenRule {
     pub(super) fn new(host: &str, path: Option<&str>, service: &str, origin: &Value) -> Self {
-        let check = &origin["access"];
-        let audiences = as_items(&check["audTag"]).iter().map(|tag| as_text(tag).to_owned());
+        let token = RequiredToken::of(origin);
         let service = match (service.split_once("://"), service.rsplit_once('@')) {
             (Some((scheme, _)), Some((_, address))) => format!("{scheme}://{address}"),
             (None, Some((_, address))) => address.to_owned(),
@@ -129,8 +129,8 @@ impl WrittenRule {
             host: host.to_owned(),
             path: path.map(str::to_owned),
             service,
-            audiences: (check["required"] == true).then(|| audiences.collect()),
-            team: (check["required"] == true).then(|| as_text(&check["teamName"]).into()),
+            audiences: token.map(|token| token.audiences().map(str::to_owned).collect()),
+            team: token.map(|token| token.team().into()),
         }
     }
 }

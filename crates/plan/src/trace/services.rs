@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kinds::cloudflared::fixed_status;
 use kinds::json::{as_items, as_text};
 use kinds::{Key, Resource};
 
@@ -161,7 +162,7 @@ impl Backends {
         if service == NOT_FOUND {
             return Backend::NotFound;
         }
-        if let Some(status) = service.strip_prefix("http_status:") {
+        if let Some(status) = fixed_status(service) {
             return Backend::Status(status.to_owned());
         }
         match host_and_port(service) {

@@ -13,7 +13,7 @@ use super::result::{Access, Outcome, Trace};
 use super::visitors::UNNAMED;
 use crate::limits::VISITED_PATHS_MAX;
 use crate::model::finding::Entry;
-use crate::routing::model::{Path, PathKind};
+use crate::routing::model::{Path, PathKind, forwards};
 
 /// The starts of the services of cloudflared that answer an HTTP request.
 const HTTP_SERVICES: [&str; 7] = ["http://", "https://", "ws://", "wss://", "unix:", "unix+tls:", "hello"];
@@ -191,7 +191,7 @@ fn skip(trace: &Trace, path: &str) -> Option<Skip> {
     if rule_path.kind == PathKind::Expression && !rule_path.matches(path) {
         return Some(Skip::Expression);
     }
-    if service.starts_with("http_status:") {
+    if !forwards(service) {
         // kflare also writes such rules, for a missing backend and for the requests that no route takes.
         let is_closed_on_purpose =
             trace.entry == Entry::Nobody && trace.links.iter().all(|link| link.health.outage.is_none());

@@ -1,9 +1,9 @@
 //! Follows the probe of each pool's monitor through the rules of the pool's tunnels, also those of other clusters.
 
 use kinds::Key;
-use kinds::cloudflared::Configuration;
+use kinds::cloudflared::{Configuration, LiveRule};
 use kinds::hooks::{host_header, pool_tunnels};
-use kinds::json::{as_text, items, text};
+use kinds::json::{items, text};
 use kinds::names::ACCESS;
 use kinds::names::routing::{MONITOR_KIND, POOL_KIND};
 use serde_json::Value;
@@ -71,12 +71,12 @@ fn trace(monitor: &Value, origin: &Value, config: &Value) -> (Verdict, String) {
     let matched = Configuration::read(config)
         .ok()
         .and_then(|it| it.rule_for_url(&format!("https://{host}{path}")).ok());
-    let rule = matched.map_or(&Value::Null, |at| &config["ingress"][at]);
-    let (status, cause) = match as_text(&rule["service"]).strip_prefix("http_status:") {
-        _ if rule.is_null() => {
+    let rule = LiveRule::read(matched.map_or(&Value::Null, |at| &config["ingress"][at]));
+    let (status, cause) = match rule.status() {
+        _ if rule.json.is_null() => {
             ("503", "the tunnel has no valid rules; apply the routes in its cluster".to_owned())
         }
-        _ if rule["originRequest"]["access"]["required"] == true => (
+        _ if rule.has_check() => (
             "403",
             format!(
                 "the route needs a login; add an Exact path for the probe, in a route without the annotation {ACCESS}"

@@ -1,6 +1,7 @@
 //! Decides whether a cluster may have a tunnel that exists, such as the one that `kflare uninstall` leaves behind.
 
 use anyhow::bail;
+use kinds::cloudflared::LiveRule;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::TUNNEL_KIND;
 use operator::reader::Reader;
@@ -82,9 +83,6 @@ async fn has_rules(reader: &Reader, account: &str, tunnel: &Value) -> Result<boo
     let is_local = kinds::kind(TUNNEL_KIND).is_some_and(|kind| {
         (kind.hooks.checks.unusable)(tunnel).is_some() && !(kind.hooks.checks.is_usable)(&stored)
     });
-    let is_placeholder = |rule: &Value| {
-        let is_catch_all = as_text(&rule["hostname"]).is_empty() && as_text(&rule["path"]).is_empty();
-        is_catch_all && as_text(&rule["service"]).starts_with("http_status:")
-    };
-    Ok(is_local || !as_items(&stored["config"]["ingress"]).iter().all(is_placeholder))
+    let is_placeholder = |rule: LiveRule<'_>| rule.is_last() && !rule.forwards();
+    Ok(is_local || !as_items(&stored["config"]["ingress"]).iter().map(LiveRule::read).all(is_placeholder))
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::net::Ipv6Addr;
 
 use anyhow::{Context, anyhow, bail, ensure};
+use kinds::cloudflared::forwards;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -158,7 +159,7 @@ impl Parsed {
     fn add_rule(&mut self, place: &str, rule: Rule, common: &Map<String, Value>) -> anyhow::Result<()> {
         self.ignore(place, &rule.unknown);
         let service = rule.service.unwrap_or_default();
-        let mut settings = if service.starts_with("http_status:") { Map::new() } else { common.clone() };
+        let mut settings = if forwards(&service) { common.clone() } else { Map::new() };
         settings.extend(self.settings(&format!("{place}.originRequest"), rule.origin.unwrap_or_default())?);
         let mut written = Map::new();
         for (field, text) in [("hostname", rule.hostname), ("path", rule.path), ("service", Some(service))] {

@@ -10,7 +10,7 @@ mod tests;
 mod workload;
 
 use anyhow::{Context, anyhow, bail};
-use kinds::cloudflared::Configuration;
+use kinds::cloudflared::{Configuration, LiveRule};
 use kinds::hooks::domain_name;
 use kinds::json::text;
 use kinds::names::API_VERSION;
@@ -117,9 +117,7 @@ fn ensure_rendered(rules: &[Value]) -> anyhow::Result<()> {
 
 /// Fails if no request would reach an origin. Beside a token, such a file is a stub, and the real rules are in Cloudflare.
 fn ensure_serves(rules: &[Value]) -> anyhow::Result<()> {
-    let serves = |rule: &Value| {
-        can_match(text(rule, "hostname")) && !text(rule, "service").starts_with("http_status:")
-    };
+    let serves = |rule: &Value| can_match(text(rule, "hostname")) && LiveRule::read(rule).forwards();
     if !rules.iter().any(serves) {
         bail!(
             "none of its rules leads a request to an origin, so the new tunnel would serve no host; check their hostnames, or \

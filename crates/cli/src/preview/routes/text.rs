@@ -3,6 +3,7 @@
 
 use std::fmt::Write as _;
 
+use kinds::cloudflared::LiveRule;
 use plan::dns::{HostOutcome, HostPlan, RecordWrite};
 use plan::model::request::is_placeholder_id;
 use plan::predict::{shown, shown_value};
@@ -130,15 +131,9 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
     let mut rows: Vec<[Cell; 6]> = shown.map(|(index, rule)| row(index, rule)).collect();
     let hidden = tunnel.rules.len() - rows.len();
     for rule in served.removed(tunnel) {
-        let text = |name: &str, other: &str| {
-            rule[name].as_str().filter(|text| !text.is_empty()).unwrap_or(other).to_owned()
-        };
-        let (host, path, service) = (text("hostname", "*"), text("path", ""), text("service", ""));
-        let service = if rule["originRequest"]["access"]["required"] == true {
-            format!("{service}, behind Access")
-        } else {
-            service
-        };
+        let rule = LiveRule::read(rule);
+        let (host, path) = (rule.host.unwrap_or("*").to_owned(), rule.path.unwrap_or_default().to_owned());
+        let service = format!("{}{}", rule.service, if rule.has_check() { ", behind Access" } else { "" });
         let service = marked(service, served.anyway.has_rules_of(&host));
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }

@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::addresses::{covers, split, uris};
 use super::login::{admits_everyone, former, is_wide_open, overlaps};
 use crate::Resource;
+use crate::cloudflared::LiveRule;
 use crate::generated::access_application::KIND;
 use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
 use crate::hooks::pool_tunnels::{active, host_of, pools_of, tunnel_of};
@@ -160,21 +161,17 @@ impl Address<'_> {
     /// already.
     fn is_closed<'r>(&self, rules: impl IntoIterator<Item = &'r Value>, host: &str) -> bool {
         let path = self.path.trim_end_matches(['*', '/']);
-        for rule in rules {
-            let name = text(rule, "hostname");
-            let covers_host = name.is_empty()
-                || name == host
-                || name.strip_prefix('*').is_some_and(|end| host.ends_with(end));
-            let expression = text(rule, "path").replace('\\', "");
+        for rule in rules.into_iter().map(LiveRule::read) {
+            let (name, covers_host) = (rule.host.unwrap_or_default(), rule.covers_host(host));
+            let expression = rule.path.unwrap_or_default().replace('\\', "");
             let start = expression.trim_start_matches('^').split(['(', '$', '[']).next().unwrap_or_default();
             let covers_path =
                 matches!(&*expression, "" | "/" | "^/") || start.len() > 1 && path.starts_with(start);
-            let is_checked = rule["originRequest"]["access"]["required"] == true;
-            let is_open = !is_checked && !text(rule, "service").starts_with("http_status:");
             let is_reached = covers_path || !start.starts_with('/') || start.starts_with(path);
             let ends_at_segment = [format!("^{start}(/|$)"), format!("^{start}$")].contains(&expression);
             let is_public = ends_at_segment && name == host && self.is_bypassed(host, start);
-            if is_open && is_reached && !is_public && (covers_host || matches_pattern(host, name, '.')) {
+            if rule.is_open() && is_reached && !is_public && (covers_host || matches_pattern(host, name, '.'))
+            {
                 return false;
             }
             if covers_host && covers_path {

@@ -16,7 +16,7 @@ use crate::routing::model::{ANY_ROUTE, Exposed, FAILED, KnownRules, Objects, UNA
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::tunnel::attribution::{id, placeholder};
-use crate::routing::tunnel::live::{LiveRule, namespace_of};
+use crate::routing::tunnel::live::{LiveRule, RuleOfPath, namespace_of};
 use crate::routing::tunnel::rules::Rule;
 
 impl Index {

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+pub(crate) use kinds::cloudflared::forwards;
 use kinds::hooks::access_application::{covers, split, unprotected_hosts};
 use kinds::json::{as_text, items};
 use kinds::names::PAUSED;
@@ -221,11 +222,6 @@ pub(crate) fn unprotected_warning(scope: Scope, text: String) -> Notice {
         text,
         Box::new(Finding::without_login(scope)),
     )
-}
-
-/// Whether a rule with this service passes requests on.
-pub(crate) fn forwards(service: &str) -> bool {
-    !service.starts_with("http_status:")
 }
 
 impl Exposed {

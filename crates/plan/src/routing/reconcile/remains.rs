@@ -19,7 +19,7 @@ use crate::routing::index::view::RoutingView;
 use crate::routing::model::Notice;
 use crate::routing::model::sources::key::disables_dns;
 use crate::routing::source::RouteSource;
-use crate::routing::tunnel::live::{LiveRule, namespace_of};
+use crate::routing::tunnel::live::{LiveRule, RuleOfPath, namespace_of};
 use crate::routing::tunnel::rules::{live_rules, summary};
 
 /// The ways to remove a rule or record of a tunnel that kflare has not taken.

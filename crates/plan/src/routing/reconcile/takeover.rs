@@ -24,7 +24,7 @@ use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::notice::Notice;
-use crate::routing::model::{NOT_FOUND, recorded_tunnels};
+use crate::routing::model::{NOT_FOUND, forwards, recorded_tunnels};
 use crate::routing::tunnel::dot_segments::is_guard;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::summary;
@@ -93,7 +93,7 @@ pub(super) fn owned(
     let is_strrl = |tunnel: &Value| tunnel.as_str().is_some_and(|tunnel| tunnel.eq_ignore_ascii_case(id));
     // A catch-all rule can be all that another cluster has, such as its own ingress controller behind a default backend.
     let is_declared = |service: &str| view.exposed.iter().any(|one| one.exposed.has_default_backend(service));
-    let is_in_use = |service: &&str| !service.starts_with("http_status:") && !is_declared(service);
+    let is_in_use = |service: &&str| forwards(service) && !is_declared(service);
     let last = if foreign.is_empty() { rules.last() } else { None };
     let default_backend = last.and_then(|rule| text(rule, "service")).filter(is_in_use);
     if foreign.is_empty() && default_backend.is_none()

@@ -8,7 +8,7 @@ use kinds::names::ACCESS;
 use serde_json::{Value, json};
 
 use super::dot_segments::BAD_REQUEST;
-use super::live::LiveRule;
+use super::live::{LiveRule, RuleOfPath};
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::LastRule;
 use super::rules::{Assembled, Rule, Source};

@@ -10,7 +10,7 @@ use jiff::Timestamp;
 use kinds::Key;
 use serde_json::Value;
 
-use super::live::LiveRule;
+use super::live::{LiveRule, RuleOfPath};
 use super::retained::may_be_of;
 use crate::routing::model::{
     Exposed, ExternalTargets, HoldReason, KnownRules, RouteIdentity, RouteState, RuleId, forwards,

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use super::live::LiveRule;
+use super::live::{LiveRule, RuleOfPath};
 use super::order::Candidate;
 use crate::routing::model::{Exposed, FAILED, Precedence};
 

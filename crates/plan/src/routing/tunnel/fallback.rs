@@ -9,7 +9,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::dot_segments::is_guard;
-use super::live::LiveRule;
+use super::live::{LiveRule, RuleOfPath};
 use super::order::Candidate;
 use crate::RouteKey;
 use crate::dns::host::{covers, is_wildcard, parents};

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::attribution::OF_OTHER_CLUSTERS;
 use super::dot_segments;
-use super::live::{LiveRule, namespace_of};
+use super::live::{LiveRule, RuleOfPath, namespace_of};
 use crate::RouteKey;
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::is_wildcard;

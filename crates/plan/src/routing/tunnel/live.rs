@@ -1,48 +1,21 @@
-//! Reads the rules of a live tunnel configuration.
+//! Relates the rules of a live tunnel configuration to routes and Services.
 
-use serde_json::Value;
+pub(crate) use kinds::cloudflared::LiveRule;
 
 use crate::routing::model::{Exposure, UNAVAILABLE, matches_all};
 
-/// A rule of the live configuration.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct LiveRule<'a> {
-    pub(crate) host: Option<&'a str>,
-    pub(crate) path: Option<&'a str>,
-    pub(crate) service: &'a str,
-    pub(crate) origin: Option<&'a Value>,
-    pub(crate) json: &'a Value,
-}
-
-impl<'a> LiveRule<'a> {
-    pub(crate) fn read(json: &'a Value) -> Self {
-        let text = |name| json.get(name).and_then(Value::as_str).filter(|text| !text.is_empty());
-        let is_set = |origin: &&Value| origin.as_object().is_some_and(|settings| !settings.is_empty());
-        Self {
-            host: text("hostname"),
-            path: text("path"),
-            service: text("service").unwrap_or_default(),
-            origin: json.get("originRequest").filter(is_set),
-            json,
-        }
-    }
-
-    pub(crate) fn url(&self) -> Option<Url> {
-        Some((self.host?.to_owned(), self.path.map(str::to_owned)))
-    }
-
-    /// Whether cloudflared requires an Access token.
-    pub(crate) fn has_check(&self) -> bool {
-        self.json["originRequest"]["access"]["required"] == true
-    }
-
-    pub(crate) const fn is_last(&self) -> bool {
-        self.host.is_none() && self.path.is_none()
-    }
-
+/// Compares a live rule with a route's paths.
+pub(crate) trait RuleOfPath {
     /// Whether the rule matches the exposure's host and path, either as kflare writes them or as an earlier controller
     /// did. STRRL's ingress controller omitted the path for schemes that it did not know.
-    pub(crate) fn is_of(&self, exposure: &Exposure) -> bool {
+    fn is_of(&self, exposure: &Exposure) -> bool;
+
+    /// Whether the rule has exactly the host and path expression that kflare writes for the exposure.
+    fn is_by(&self, exposure: &Exposure) -> bool;
+}
+
+impl RuleOfPath for LiveRule<'_> {
+    fn is_of(&self, exposure: &Exposure) -> bool {
         let own = exposure.expression.as_deref();
         let is_same_path = || match self.path {
             Some(path) => Some(path) == own || exposure.former.iter().any(|former| former == path),
@@ -51,8 +24,7 @@ impl<'a> LiveRule<'a> {
         self.host == exposure.host.as_deref() && is_same_path()
     }
 
-    /// Whether the rule has exactly the host and path expression that kflare writes for the exposure.
-    pub(crate) fn is_by(&self, exposure: &Exposure) -> bool {
+    fn is_by(&self, exposure: &Exposure) -> bool {
         self.host == exposure.host.as_deref() && self.path == exposure.expression.as_deref()
     }
 }

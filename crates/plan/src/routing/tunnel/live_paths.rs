@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::dot_segments;
-use super::live::{LiveRule, namespace_of};
+use super::live::{LiveRule, RuleOfPath, namespace_of};
 use super::rules::{Rule, Source};
 use crate::routing::model::{Exposed, Exposure, NOT_FOUND};
 

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::closed::close;
 use super::handover::{RetainedRules, RoutedRules};
-use super::live::{LiveRule, Target, namespace_of, target};
+use super::live::{LiveRule, RuleOfPath, Target, namespace_of, target};
 use super::order::{Candidate, SortKey};
 use super::{attribution, dot_segments};
 use crate::routing::model::{

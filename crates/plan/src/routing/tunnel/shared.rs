@@ -14,6 +14,7 @@
 use std::collections::BTreeMap;
 
 use kinds::Reason;
+use kinds::cloudflared::RequiredToken;
 use serde_json::{Value, json};
 
 use super::attribution::OF_OTHER_CLUSTERS;
@@ -222,7 +223,7 @@ impl Rule {
 
     /// Whether cloudflared requires an Access token.
     pub(crate) fn has_check(&self) -> bool {
-        self.origin.as_ref().is_some_and(|origin| origin["access"]["required"] == true)
+        self.origin.as_ref().and_then(RequiredToken::of).is_some()
     }
 
     /// Whether the rule stays only for another cluster.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kinds::Reason;
 use serde_json::Value;
 
-use super::live::LiveRule;
+use super::live::{LiveRule, RuleOfPath};
 use crate::RouteKey;
 use crate::model::finding::Scope;
 use crate::routing::model::{

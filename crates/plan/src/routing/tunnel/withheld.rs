@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::live::LiveRule;
+use super::live::{LiveRule, RuleOfPath};
 use crate::RouteKey;
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, Notice, OriginSettings, RouteState, UNAVAILABLE, forwards,

@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Reason;
+use kinds::cloudflared::error_status;
 
 use super::state::{Live, TunnelStatus};
 use crate::model::finding::Step;
@@ -212,7 +213,7 @@ pub(in crate::trace) fn route_links(facts: &Facts, live: &Live, arrival: &Arriva
 
 /// Whether a rule passes requests on, or answers them without an error.
 fn is_answer(rule: &WrittenRule) -> bool {
-    rule.service.strip_prefix("http_status:").is_none_or(|status| !status.starts_with(['4', '5']))
+    error_status(&rule.service).is_none()
 }
 
 fn backend_link(facts: &Facts, rule: &WrittenRule, tunnel: &TunnelSource) -> Link {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::cloudflared::error_status;
 use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Key, Reason};
 
@@ -321,5 +322,5 @@ fn fails(trace: &Trace) -> bool {
 
 /// Returns the status of a rule that only answers with an error.
 fn status(rule: &MatchedRule) -> Option<&str> {
-    rule.service.strip_prefix("http_status:").filter(|status| status.starts_with(['4', '5']))
+    error_status(&rule.service)
 }

@@ -1,6 +1,6 @@
 //! Compares the rules that two tunnels have for one host.
 
-use kinds::json::{as_text, text};
+use kinds::cloudflared::LiveRule;
 use serde_json::Value;
 
 /// What matters about a tunnel's rule.
@@ -17,20 +17,13 @@ pub(super) struct Rule {
 /// Returns the rules that a request for the host can reach, in order.
 pub(super) fn for_host(all: &[Value], host: &str) -> Vec<Rule> {
     let mut rules = Vec::new();
-    for rule in all {
-        let name = text(rule, "hostname");
-        if !(name.is_empty() || name == host || name.strip_prefix('*').is_some_and(|end| host.ends_with(end)))
-        {
-            continue;
-        }
-        let path = Some(text(rule, "path")).filter(|path| !matches!(*path, "/" | "^/")).unwrap_or_default();
-        let status = as_text(&rule["service"]).strip_prefix("http_status:");
-        let has_check = rule["originRequest"]["access"]["required"] == true;
+    for rule in all.iter().map(LiveRule::read).filter(|rule| rule.covers_host(host)) {
+        let path = rule.path.filter(|path| !matches!(*path, "/" | "^/")).unwrap_or_default();
         rules.push(Rule {
-            matcher: (name.to_owned(), path.to_owned()),
-            serves: status.is_none_or(|status| status.starts_with(['2', '3'])),
-            has_check,
-            is_open: status.is_none() && !has_check,
+            matcher: (rule.host.unwrap_or_default().to_owned(), path.to_owned()),
+            serves: rule.status().is_none_or(|status| status.starts_with(['2', '3'])),
+            has_check: rule.has_check(),
+            is_open: rule.is_open(),
         });
         if path.is_empty() {
             break;
