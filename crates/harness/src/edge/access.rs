@@ -243,7 +243,10 @@ impl<'a> Visitor<'a> {
             || self.device.has_warp && rule["device_posture"].is_object()
             || rule["ip"]["ip"] == "0.0.0.0/0"
             || self.account.is_some_and(|Account { provider, domain }| {
-                rule["login_method"]["id"] == provider || rule["email_domain"]["domain"] == domain
+                // Every new user is unscored.
+                items(&rule["user_risk_score"], "user_risk_score").iter().any(|score| score == "unscored")
+                    || rule["login_method"]["id"] == provider
+                    || rule["email_domain"]["domain"] == domain
             })
     }
 }

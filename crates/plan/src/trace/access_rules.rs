@@ -105,11 +105,13 @@ pub(super) enum Selector {
     Everyone,
     LoginMethod(Box<Reference>),
     Group(Box<Reference>),
-    /// A country, or a network that has all addresses.
+    /// A country, or a network that is larger than any one organization's.
     Place,
     MailProvider(&'static str),
-    /// The way in which a user has logged in, such as with a second factor, or their risk score.
+    /// The way in which a user has logged in, such as with a second factor.
     Assurance,
+    /// Some risk scores. Every new user is unscored, and their own behaviour gives them any other score.
+    Risk,
     /// A posture check. kflare cannot read its type, and the free WARP app passes the most common one.
     Device,
     /// It names networks. A stranger is in none, but a request can come from one without any credential.
@@ -138,14 +140,16 @@ impl Selector {
             Self::LoginMethod(Box::new(Reference::read(method, "identityProviderRef", namespace)))
         } else if let Some(group) = rule.get("group") {
             Self::Group(Box::new(Reference::read(group, "groupRef", namespace)))
-        } else if rule.get("geo").is_some() || as_text(&rule["ip"]["ip"]).ends_with("/0") {
+        } else if rule.get("geo").is_some() || is_public_network(as_text(&rule["ip"]["ip"])) {
             Self::Place
         } else if field("devicePosture", "device_posture").is_some() {
             Self::Device
         } else if rule.get("ip").or(field("ipList", "ip_list")).is_some() {
             Self::Address
-        } else if field("authMethod", "auth_method").or(field("userRiskScore", "user_risk_score")).is_some() {
+        } else if field("authMethod", "auth_method").is_some() {
             Self::Assurance
+        } else if field("userRiskScore", "user_risk_score").is_some() {
+            Self::Risk
         } else if let Some(mail) = field("emailDomain", "email_domain") {
             let domain = as_text(&mail["domain"]).trim().trim_start_matches('@').to_lowercase();
             let provider = crate::model::mail_providers::find(&domain);
@@ -177,6 +181,11 @@ impl Selector {
     }
 }
 
+/// Whether strangers are in a range, such as `0.0.0.0/1` or `2000::/3`. No organization has a shorter prefix than 8.
+fn is_public_network(range: &str) -> bool {
+    range.rsplit_once('/').is_some_and(|(_, prefix)| prefix.parse::<u8>().is_ok_and(|prefix| prefix < 8))
+}
+
 fn claim(rule: &Value) -> Option<String> {
     CLAIMS.iter().find_map(|(names, title, fields)| {
         let claim = names.iter().find_map(|name| rule.get(name))?;
@@ -192,7 +201,8 @@ impl fmt::Display for Selector {
             Self::LoginMethod(_) => "the login method",
             Self::Group(_) => "a group",
             Self::Place => "the country or network",
-            Self::Assurance => "the authentication method or risk score",
+            Self::Assurance => "the authentication method",
+            Self::Risk => "the risk score",
             Self::Device => "the device",
             Self::Address => "the IP address",
             Self::Token => "a service token",
@@ -283,9 +293,12 @@ impl Rules {
 
     /// Whether it may match a stranger, or can match nobody.
     pub(super) fn may_cause_warning(&self) -> bool {
-        use Selector::{Assurance, Device, Everyone, LoginMethod, MailProvider, Place};
+        use Selector::{Assurance, Device, Everyone, LoginMethod, MailProvider, Place, Risk};
         let is_open = |selector: &Selector| {
-            matches!(selector, Everyone | LoginMethod(_) | Place | MailProvider(_) | Assurance | Device)
+            matches!(
+                selector,
+                Everyone | LoginMethod(_) | Place | MailProvider(_) | Assurance | Risk | Device
+            )
         };
         self.unmeetable.is_some()
             || self.groups().next().is_some()

@@ -175,8 +175,7 @@ impl Admission {
     }
 
     fn unknown(policy: &Policy) -> Self {
-        let effect =
-            "depends on a group or a login method that is not in this cluster, and may admit anybody";
+        let effect = "depends on a group or a login method that is not in this cluster, or on an unknown type of rule, and may admit anybody";
         Self::new(Entry::Unknown, Access::Unknown, policy, effect)
     }
 }

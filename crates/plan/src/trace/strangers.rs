@@ -1,7 +1,7 @@
 //! Decides whether the rules of a policy or a group match a stranger, who is somebody whom no rule names, or one person.
 //!
-//! A rule names nobody if anybody can meet it: by signing up with a login method or a mail provider, by being in a country, or
-//! by installing an app.
+//! A rule names nobody if anybody can meet it: by signing up with a login method or a mail provider, by being in a country, by
+//! having a risk score, or by installing an app.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ pub(super) trait Lookup {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Matched {
     Nobody,
-    /// The rules refer to a group or a provider that is not known.
+    /// The rules refer to a group or a provider that is not known, or have an unknown type.
     Unknown,
     /// Those in a country, with an address at a mail provider, or with an app. Of one person, some of their visits.
     Part,
@@ -216,7 +216,9 @@ impl<'r> Visitors<'r> {
                 meeting_person(selector, self.method.is_some().then_some(address))
             }
             _ if self.named == Named::Always => Matched::Part,
-            (Selector::Place | Selector::Device, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
+            (Selector::Place | Selector::Device, _)
+            | (Selector::MailProvider(_) | Selector::Risk, Some(_)) => Matched::Part,
+            (Selector::Other, _) => Matched::Unknown,
             (Selector::Address, _) if self.named == Named::ByAddress => Matched::Part,
             // A one-time PIN has no second factor.
             (Selector::Assurance, Some(own)) if own != LoginMethod::PIN => Matched::Part,
@@ -239,7 +241,7 @@ fn meeting_person(selector: &Selector, address: Option<&str>) -> Matched {
         (Group(_) | Other, _) => Matched::Unknown,
         (Place | Device | Address | Certificate, _) => Matched::Part,
         (Token, _) | (_, None) => Matched::Nobody,
-        (LoginMethod(_) | Assurance | Claim(_), Some(_)) => Matched::Part,
+        (LoginMethod(_) | Assurance | Risk | Claim(_), Some(_)) => Matched::Part,
         (Email(named), Some(address)) => certain(**named == *address),
         (MailProvider(_) | Domain(_), Some(address)) => {
             certain(address.rsplit_once('@').map(|(_, domain)| domain) == selector.domain())
