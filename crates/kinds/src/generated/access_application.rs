@@ -715,7 +715,7 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("removes the login from its hostnames, so that only an origin that checks tokens stays closed"),
     holds_data: false,
-    loses: Some("the protection of its private destinations"),
+    loses: Some("the protection of its private destinations or Workers"),
     contents: &[],
     open_to_account: false,
     must_be_read: false,

@@ -44,7 +44,8 @@ pub static HOOKS: Hooks = hooks! {
         described: |it| derived::described(&KIND, it).filter(|_| !text(it, "domain").is_empty()),
     }
     deletion {
-        has_nothing_to_lose: |wire| !has_private_destinations(wire),
+        // No check shows whether a destination of another type, such as a Worker, would stay closed.
+        has_nothing_to_lose: |wire| items(wire, "destinations").iter().all(is_public),
         unmanaged: |it, wire| policies::unmanaged(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
     }
     exposure {
