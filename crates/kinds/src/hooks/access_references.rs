@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::access_narrowing::nobody;
 use super::nested::{exchange, names, pointer};
 use crate::json::{items, text};
 use crate::table::Reference;
@@ -17,7 +18,7 @@ fn included_rule(place: &str) -> Option<(&str, usize)> {
 }
 
 /// Returns the name of the policy if leaving out the rule at `place` can only admit fewer people. A group may be excluded
-/// elsewhere, so that never holds for its rules.
+/// elsewhere, so its spec alone does not tell.
 #[must_use]
 pub fn admitting_policy<'s>(spec: &'s Value, place: &str) -> Option<&'s str> {
     let policy = spec.pointer(&pointer(included_rule(place)?.0))?;
@@ -25,8 +26,20 @@ pub fn admitting_policy<'s>(spec: &'s Value, place: &str) -> Option<&'s str> {
     admits.then(|| text(policy, "name"))
 }
 
-/// Returns the spec with an ID in place of each reference. The rule of a reference without one is left out, so it must have an
-/// [`admitting_policy`].
+/// Whether the rule at `place` is one that the spec itself includes.
+#[must_use]
+pub fn is_included(place: &str) -> bool {
+    included_rule(place).is_some_and(|(policy, _)| policy.is_empty())
+}
+
+/// Splits a place into the innermost list on its way, and its position there.
+fn list_entry(place: &str) -> Option<(&str, usize)> {
+    let (list, rest) = place.rsplit_once('[')?;
+    Some((list, rest.split_once(']')?.0.parse().ok()?))
+}
+
+/// Returns the spec with an ID in place of each reference. A reference without one stands for nobody, which admits more people
+/// unless it has an [`admitting_policy`].
 #[must_use]
 pub fn with_ids(spec: &Value, ids: &[(&Reference, &str, Option<&str>)]) -> Value {
     let (mut spec, mut left_out) = (spec.clone(), Vec::new());
@@ -34,17 +47,16 @@ pub fn with_ids(spec: &Value, ids: &[(&Reference, &str, Option<&str>)]) -> Value
         let (name, id_field) = names(reference);
         match (id, place.rsplit_once('.')) {
             (Some(id), Some((holder, _))) => exchange(&mut spec, holder, [name, id_field], json!(id)),
-            _ => left_out.extend(included_rule(place)),
+            _ => left_out.extend(list_entry(place)),
         }
     }
-    // Removing a rule shifts those after it.
+    // Removing an entry shifts those after it, with the lists that they hold.
     left_out.sort_unstable();
-    for (policy, position) in left_out.into_iter().rev() {
-        if let Some(Value::Array(rules)) = spec.pointer_mut(&format!("{}/{INCLUDE}", pointer(policy))) {
-            rules.remove(position);
-            if rules.is_empty() {
-                // Cloudflare requires a rule, and no request comes from this address.
-                rules.push(json!({ "ip": { "ip": "0.0.0.0/32" } }));
+    for (list, position) in left_out.into_iter().rev() {
+        if let Some(Value::Array(entries)) = spec.pointer_mut(&pointer(list)) {
+            entries.remove(position);
+            if list.ends_with("require") || list.ends_with(INCLUDE) && entries.is_empty() {
+                entries.push(nobody());
             }
         }
     }
@@ -102,6 +114,8 @@ mod tests {
                     "{} {place}",
                     kind.name
                 );
+                let left_out = with_ids(&resource.spec, &[(reference, &place, None)]);
+                assert!(!left_out.to_string().contains("target"), "{} {place}", kind.name);
                 let is_included = reference.field.contains("include[]") && kind.name != "AccessGroup";
                 assert_eq!(
                     admitting_policy(&resource.spec, &place).is_some(),

@@ -5,6 +5,7 @@
 pub mod access_application;
 pub mod access_group;
 pub(crate) mod access_identity_provider;
+pub mod access_narrowing;
 pub mod access_policy;
 pub mod access_references;
 pub mod access_require;

@@ -114,13 +114,16 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     }
     shape::ensure_may_manage(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;
-    let completed = unresolved::desired(member, &context)?;
+    let Some(effect) = shape::group_uses::effect(snapshot, member, &context)? else {
+        return Ok(Step::Reading);
+    };
+    let completed = unresolved::complete(member, &context, &member.object.spec, effect)?;
     let task = ApplyTask {
         snapshot,
         id,
         member,
         context: &context,
-        desired: completed.as_ref().unwrap_or(desired),
+        desired: completed.as_ref().map_or(desired, |completed| &completed.desired),
         now,
     };
     let step = match member.progress.held_deletion {
@@ -130,7 +133,7 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     let hold = match step {
         // Until the object has been read, the desired state lacks the IDs of the unresolved references.
         Step::Cloudflare(..) | Step::Done if completed.is_none() => unresolved::hold(&context),
-        Step::Done => unresolved::when_in_sync(member, &context),
+        Step::Done => completed.map(|completed| completed.hold),
         _ => None,
     };
     hold.map_or(Ok(step), Err)

@@ -33,8 +33,12 @@ pub struct Desired {
 impl Desired {
     /// Derives everything except an upload's content from a spec.
     pub fn of(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Self, SpecError> {
+        Self::of_body(kind, (kind.hooks.conversion.body)(spec, parents)?, parents)
+    }
+
+    /// The same from the body of a request.
+    pub(crate) fn of_body(kind: &Kind, body: Value, parents: &Parents<'_>) -> Result<Self, SpecError> {
         let hooks = &kind.hooks;
-        let body = (hooks.conversion.body)(spec, parents)?;
         let canonical = (hooks.conversion.canonical)(&body, parents);
         (hooks.checks.refused)(&canonical, parents).map_or(Ok(()), Err)?;
         let key_parts = (hooks.conversion.key)(&canonical);

@@ -30,7 +30,7 @@ pub use self::object::lost::{Losses, Lost};
 pub use self::object::read::is_about_to_create;
 pub use self::object::replace::{address_name, host_successor};
 pub use self::object::sub_resource::means_empty;
-pub(crate) use self::object::{address_move, failover, kept_sweep, protected_data, renewal};
+pub(crate) use self::object::{address_move, failover, group_uses, kept_sweep, protected_data, renewal};
 pub(crate) use self::publisher::{record as record_publication, record_filters};
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;

@@ -19,6 +19,7 @@ use super::derived::{self, derived_hooks};
 use super::{access_rules, hooks, nested};
 use crate::export::{Export, Exported, ZONE_SCOPE};
 use crate::generated::access_application::KIND;
+use crate::generated::access_policy::KIND as POLICY;
 use crate::json::{as_items, items, put, text};
 use crate::table::{FieldUpdate, Hooks, Parents, SpecError};
 
@@ -106,8 +107,7 @@ fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
 }
 
 /// Whether a spec or an object has a private destination. kflare manages those only if the spec has one.
-#[must_use]
-pub fn has_private_destinations(application: &Value) -> bool {
+fn has_private_destinations(application: &Value) -> bool {
     items(application, "destinations").iter().any(is_private)
 }
 
@@ -144,6 +144,30 @@ fn preserve(body: &mut Value, wire: &Value) {
     if addresses::public(body).is_empty() {
         body.as_object_mut().into_iter().for_each(|members| drop(members.remove("domain")));
     }
+}
+
+/// Returns the request that applies only those changes of `wanted` that take a policy, a person or a login method away.
+#[must_use]
+pub fn narrowed(wire: &Value, wanted: &Value, parents: &Parents<'_>) -> Value {
+    let mut body = json!({ "type": SELF_HOSTED });
+    for field in KIND.fields {
+        if let Some(value) = wire.pointer(field.wire).filter(|value| !value.is_null()) {
+            put(&mut body, field.wire, value.clone());
+        }
+    }
+    // `preserve` adds the destinations of other types.
+    let is_managed = |destination: &&Value| is_public(destination) || is_private(destination);
+    body["destinations"] = items(wire, "destinations").iter().filter(is_managed).cloned().collect();
+    let denying = parents.values().filter(|parent| parent.spec["decision"] == "deny");
+    let denying = Vec::from_iter(denying.filter_map(|policy| POLICY.shown_id(policy)));
+    body["policies"] = policies::narrowed(wire, wanted, &denying);
+    // An empty list offers every login method.
+    let (offered, mut providers) = (items(wire, "allowed_idps"), items(wanted, "allowed_idps").to_vec());
+    providers.retain(|provider| offered.is_empty() || offered.contains(provider));
+    if !providers.is_empty() {
+        body["allowed_idps"] = providers.into();
+    }
+    body
 }
 
 fn blocks(update: &FieldUpdate<'_>) -> Option<String> {

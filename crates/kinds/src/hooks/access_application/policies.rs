@@ -5,6 +5,7 @@
 use serde_json::{Value, json};
 
 use crate::generated::access_policy::KIND as POLICY;
+use crate::hooks::access_narrowing::{self, Effect};
 use crate::hooks::access_policy::{self, DURATION};
 use crate::hooks::access_rules::{self, LISTS};
 use crate::hooks::{derived, rule};
@@ -100,6 +101,38 @@ pub(super) fn preserve(body: &mut Value, wire: &Value) {
             (entry["id"], entry["precedence"]) = (policy["id"].clone(), precedence);
         }
     }
+}
+
+/// Returns the policies of a request that applies only those changes of `wanted` that let nobody in. `denying` has the IDs of
+/// the reusable policies that are known to deny.
+pub(super) fn narrowed(wire: &Value, wanted: &Value, denying: &[&str]) -> Value {
+    let (entries, own) = (items(wanted, "policies"), matched(wanted, wire));
+    // Each entry has its position in `wanted`, if it is there.
+    let mut kept = Vec::new();
+    for policy in in_order(wire) {
+        let admits = matches!(text(policy, "decision"), "allow" | "non_identity" | "bypass");
+        let (entry, at) = match own.iter().find(|(other, _)| id(other) == id(policy)) {
+            Some((_, at)) => match at.and_then(|at| entries.get(at)) {
+                Some(entry) => (access_narrowing::narrowed(policy, entry, Effect::of_policy(policy)), *at),
+                None => (access_narrowing::unchanged(policy), None),
+            },
+            None => (json!({ "id": id(policy) }), entries.iter().position(|entry| id(entry) == id(policy))),
+        };
+        if at.is_some() || !admits {
+            kept.push((entry, at));
+        }
+    }
+    for (at, entry) in entries.iter().enumerate() {
+        let denies = entry["decision"] == "deny" || denying.contains(&text(entry, "id"));
+        if denies && kept.iter().all(|(_, other)| *other != Some(at)) {
+            let next = kept.iter().position(|(_, other)| *other > Some(at)).unwrap_or(kept.len());
+            kept.insert(next, (entry.clone(), Some(at)));
+        }
+    }
+    for (at, (entry, _)) in kept.iter_mut().enumerate() {
+        entry["precedence"] = json!(at + 1);
+    }
+    kept.into_iter().map(|(entry, _)| entry).collect()
 }
 
 /// Returns the own policies of an object that a spec does not have.

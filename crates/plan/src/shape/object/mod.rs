@@ -14,6 +14,7 @@ pub(super) mod entries;
 mod expiry;
 pub(crate) mod failover;
 pub(super) mod fold;
+pub(crate) mod group_uses;
 mod identical;
 pub(crate) mod kept_sweep;
 mod left_behind;
@@ -50,6 +51,7 @@ pub(crate) fn pending_checks(snapshot: &Snapshot, member: &Member) -> Vec<(Reque
     reads.extend(replace::pending(snapshot, member));
     reads.extend(failover::pending(snapshot, member));
     reads.extend(protected_data::pending(snapshot, member));
+    reads.extend(group_uses::pending(snapshot, member));
     reads.extend(kept_sweep::pending(snapshot, member));
     reads
 }

@@ -3,6 +3,7 @@
 //! The rest of the edit is written at once. What is to be protected next may itself be waiting for that, and so may a
 //! revocation of access.
 
+use kinds::hooks::access_narrowing::Effect;
 use kinds::table::Opened;
 use kinds::{Reason, Resource, names};
 use serde_json::Value;
@@ -11,7 +12,7 @@ use super::{losses, update};
 use crate::limits;
 use crate::model::progress::AddressMove;
 use crate::model::{
-    ApplyTask, Desired, Hold, Lookup, Member, Snapshot, Step, is_guarded, next_poll_delay, policy,
+    ApplyTask, Desired, Hold, Lookup, Member, Snapshot, Step, is_guarded, next_poll_delay, policy, unresolved,
 };
 use crate::ownership::synced::was_in_sync;
 
@@ -81,8 +82,10 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
         return update::step(task, live, external);
     };
     let spec = keeps_closed(&member.object, &takers(snapshot, member));
-    let desired = Desired::of(member.kind, &spec, &context.parents);
-    let desired = desired.map_err(|_| hold.clone())?;
+    let desired = match unresolved::complete(member, context, &spec, Effect::Admits)? {
+        Some(completed) => completed.desired,
+        None => Desired::of(member.kind, &spec, &context.parents).map_err(|_| hold.clone())?,
+    };
     let step = update::step(&ApplyTask { desired: &desired, ..*task }, live, external)?;
     if step != Step::Done || desired.canonical == task.desired.canonical {
         return Ok(step);
