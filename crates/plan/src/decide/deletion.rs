@@ -4,7 +4,7 @@
 //! finalizer. The kind's shape plans the delete.
 
 use kinds::table::Lifecycle;
-use kinds::{Reason, names};
+use kinds::{Kind, Reason, names};
 
 use crate::decide::guards;
 use crate::model::kept_objects::Cause;
@@ -104,13 +104,22 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     (shape::of(member.kind).delete)(task, context)
 }
 
+/// Whether all that refer to a resource of this kind keep working without it, because they keep its ID and need no Secret.
+fn is_used_by_id(kind: &Kind) -> bool {
+    let all = kinds::KINDS.iter().flat_map(|other| other.references);
+    let references = Vec::from_iter(all.filter(|reference| reference.kind == kind.name));
+    kind.issued.is_none()
+        && !references.is_empty()
+        && references.iter().all(|reference| reference.keeps_last_id)
+}
+
 /// Holds a member that others use, unless they have no use for its object or wait for another resource to adopt it.
 fn wait_for_dependents(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     let DeleteTask { snapshot, id, member, .. } = *task;
     let obstacle = Obstacle::temporary_if(member.has_leaving_users);
     // Those that a revert has brought back need the resource to go, so that its manifest can be applied again.
-    let is_reverted =
-        member.new_dependents == member.dependents.len() && keeping::cause_of_release(task).is_some();
+    let can_spare_it = member.new_dependents == member.dependents.len() || is_used_by_id(member.kind);
+    let is_reverted = can_spare_it && keeping::cause_of_release(task).is_some();
     if is_reverted || successor::is_foreign(member) {
         return Ok(release(member));
     }

@@ -6,9 +6,9 @@ use kinds::names::routing::{APPLICATION_KIND, POLICY_KIND};
 use kinds::{Key, Resource};
 use serde_json::{Value, json};
 
-use crate::model::{Lookup, access};
+use crate::model::{Lookup, access, unresolved};
 use crate::routing::model::account_kind;
-use crate::routing::model::login::LoginRequest;
+use crate::routing::model::login::{Admitted, LoginRequest};
 use crate::routing::reconcile::UnitContext;
 use crate::routing::source::login::mistake;
 
@@ -21,13 +21,16 @@ pub(super) struct Spec {
     pub(super) awaits_policies: bool,
 }
 
+/// The policy that an entry of `spec.policies` refers to.
+fn reference(entry: &Value, namespace: &str) -> Option<Key> {
+    let reference = entry.get("policyRef")?;
+    Some(Key::new(reference["namespace"].as_str().unwrap_or(namespace), text(reference, "name")))
+}
+
 /// The policies that an application refers to.
 fn references(application: &Resource) -> impl Iterator<Item = Key> {
-    let references = items(&application.spec, "policies").iter().filter_map(|policy| policy.get("policyRef"));
-    references.map(|reference| {
-        let namespace = reference["namespace"].as_str().unwrap_or(&application.metadata.namespace);
-        Key::new(namespace, text(reference, "name"))
-    })
+    let entries = items(&application.spec, "policies").iter();
+    entries.filter_map(|entry| reference(entry, &application.metadata.namespace))
 }
 
 /// Builds the spec. `account` is the ID of the application's Cloudflare account, if that is known.
@@ -40,42 +43,33 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
     };
     let current = Vec::from_iter(existing.found().into_iter().flat_map(references));
     let (mut denying, mut admitting, mut missing_count) = (Vec::new(), Vec::new(), 0);
+    let mut gone = Vec::new();
     for key in &admitted.policies {
         let policy = cx.resources.get(POLICY_KIND, key);
         let denies = policy.found().is_some_and(|policy| policy.spec["decision"] == "deny");
-        let checked = match policy.found() {
+        let used = match policy.found() {
             Some(policy) if policy.spec["decision"] == "bypass" => Err(BYPASSES.to_owned()),
-            Some(_) if current.contains(key) => Ok(()),
-            Some(policy) if !policy.is_deleting() => {
+            Some(policy) if current.contains(key) => in_place_of(policy, existing.found(), cx),
+            // A deleted policy keeps its object for as long as a login uses it.
+            Some(policy) if !policy.is_deleting() || cx.resources.external_id(POLICY_KIND, key).is_some() => {
                 ensure_usable(policy, &application.namespace, account, cx)
+                    .and_then(|()| in_place_of(policy, existing.found(), cx))
             }
             // The plan was not given the cluster, which may have it.
-            None if cx.index.settings().is_partial => Ok(()),
+            None if cx.index.settings().is_partial => Ok(key.clone()),
+            // Cloudflare still has the policy, and it may keep somebody out.
+            None if current.contains(key) => {
+                missing_count += 1;
+                gone.push(key);
+                Err(format!(
+                    "names {POLICY_KIND} {key}, which no longer exists, but stays in the login; create it again, or remove the item"
+                ))
+            }
             _ => {
                 // A name with a dot is more likely a mail domain.
                 missing_count += usize::from(!key.name.contains('.'));
                 Err(missing(key))
             }
-        };
-        // A reference without an ID would hold up every other edit, such as the removal of a person.
-        let failed = policy.found().filter(|policy| {
-            policy.ready() == Some("False") && cx.resources.external_id(POLICY_KIND, key).is_none()
-        });
-        let used = match (checked, failed) {
-            (Err(problem), _) => Err(problem),
-            (Ok(()), None) => Ok(key),
-            (Ok(()), Some(policy)) => match former_name(policy, cx) {
-                // The deleted policy hands its object over once nothing refers to it.
-                Some(former) if former.is_deleting() => Ok(key),
-                former => match current
-                    .iter()
-                    .find(|used| former.as_ref().is_some_and(|former| former.key() == **used))
-                {
-                    Some(former) => Ok(former),
-                    None if denies && existing.found().is_some() => Ok(key),
-                    None => Err("is a policy that is not Ready; see its Ready condition".to_owned()),
-                },
-            },
         };
         match used {
             Ok(key) if denies => denying.push(key),
@@ -90,9 +84,30 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
     for key in current.iter().filter(|key| !mistakes.is_empty() && !admitted.policies.contains(*key)) {
         if cx.resources.get(POLICY_KIND, key).found().is_some_and(|policy| policy.spec["decision"] == "deny")
         {
-            denying.push(key);
+            denying.push(key.clone());
         }
     }
+    let policies = entries(admitted, [denying, admitting], &gone, existing.found());
+    let awaits_policies = missing_count == mistakes.len();
+    Spec { fields: json!({ "domain": application.name, "policies": policies }), mistakes, awaits_policies }
+}
+
+/// Returns `spec.policies`. The first policy that matches decides, so those that deny come first. `gone` has the policies
+/// of the `existing` application whose resources are missing.
+fn entries(
+    admitted: &Admitted,
+    [mut denying, mut admitting]: [Vec<Key>; 2],
+    gone: &[&Key],
+    existing: Option<&Resource>,
+) -> Value {
+    // Only its place tells whether a missing policy may deny. Those that may stay in their order, behind the others that do.
+    let current = existing.map_or(&[][..], |application| items(&application.spec, "policies"));
+    let current = Vec::from_iter(current.iter().map(|entry| reference(entry, &admitted.namespace)));
+    let is_admitting = |key: &Option<Key>| key.as_ref().is_some_and(|key| admitting.contains(key));
+    let denials = current.iter().position(Option::is_none).or_else(|| current.iter().position(is_admitting));
+    let (before, after) = current.split_at(denials.unwrap_or(current.len()));
+    let undecided = before.iter().flatten().filter(|key| gone.contains(key));
+    admitting.extend(after.iter().flatten().filter(|key| gone.contains(key)).cloned());
     for list in [&mut denying, &mut admitting] {
         list.sort();
         list.dedup();
@@ -103,11 +118,30 @@ pub(super) fn of(request: &LoginRequest, account: Option<&str>, cx: &UnitContext
     let own =
         (!include.is_empty()).then(|| json!({ "name": LOGIN, "decision": "allow", "include": include }));
     let refer = |key: &Key| json!({ "policyRef": { "name": key.name, "namespace": key.namespace } });
-    // The first policy that matches decides.
-    let policies: Value =
-        denying.into_iter().map(refer).chain(own).chain(admitting.into_iter().map(refer)).collect();
-    let awaits_policies = missing_count == mistakes.len();
-    Spec { fields: json!({ "domain": application.name, "policies": policies }), mistakes, awaits_policies }
+    denying.iter().chain(undecided).map(refer).chain(own).chain(admitting.iter().map(refer)).collect()
+}
+
+/// Returns the policy that the application refers to for a listed one. A reference without an ID would hold up each edit that
+/// admits somebody.
+fn in_place_of(
+    policy: &Resource,
+    application: Option<&Resource>,
+    cx: &UnitContext<'_>,
+) -> Result<Key, String> {
+    let key = policy.key();
+    if policy.ready() != Some("False") || cx.resources.external_id(POLICY_KIND, &key).is_some() {
+        return Ok(key);
+    }
+    let is_used =
+        |former: &Resource| application.into_iter().flat_map(references).any(|used| used == former.key());
+    match (former_name(policy, cx), application) {
+        // The deleted policy hands its object over once nothing refers to it.
+        (Some(former), _) if former.is_deleting() => Ok(key),
+        (Some(former), _) if is_used(&former) => Ok(former.key()),
+        (_, Some(_)) if policy.spec["decision"] == "deny" => Ok(key),
+        (_, Some(application)) if unresolved::has_last_id(application, POLICY_KIND, &key) => Ok(key),
+        _ => Err("is a policy that is not Ready; see its Ready condition".to_owned()),
+    }
 }
 
 /// Returns the policy that still has the object of a renamed one.
