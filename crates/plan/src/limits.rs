@@ -328,6 +328,15 @@ pub(crate) const MARKED_HOSTS_MAX: usize = 100;
 /// The most shared hosts whose holder the Lease lists. With the longest names, they take half of what its annotations may.
 pub(crate) const HOST_HOLDERS_MAX: usize = 400;
 
+/// How long the records that a route has replaced can return. Later, their address may well be somebody else's.
+pub(crate) const REPLACED_RECORDS_KEPT: Duration = Duration::from_hours(7 * 24);
+
+/// How often that time begins again while the adoption still fails, so that not every attempt writes to the Lease.
+pub(crate) const REPLACED_RECORDS_RENEWAL: Duration = Duration::from_hours(1);
+
+/// The room for such records on the Lease, an eighth of what its annotations may take. Every renewal sends them.
+pub(crate) const REPLACED_RECORDS_BYTES_MAX: usize = 32 * 1_024;
+
 /// The most hashes that a DNSPublisher's status stores, two for a typical host. They take 800 kB, which is about half of what
 /// Kubernetes allows for a resource. A publisher with more keeps them only in memory.
 pub const PUBLISHED_HASHES_MAX: usize = 100_000;

@@ -139,6 +139,7 @@ impl History {
         let mut changes = world.cloudflare.history();
         changes.retain(|it| it.before.iter().chain(&it.after).all(|json| json["meta"]["read_only"] != true));
         changes.retain(|it| !it.before.iter().chain(&it.after).any(is_of_registry));
+        disown_returned_records(&mut changes);
         let (keeps_by_default, disturbances) = (world.options().retain, Disturbances::of(world));
         Self { keeps_by_default, disturbances, ..Self::new(versions, changes) }
     }
@@ -410,4 +411,33 @@ pub(super) fn before(time: Timestamp, seconds: i64) -> Timestamp {
 /// A while after a time.
 pub(super) fn after(time: Timestamp, seconds: i64) -> Timestamp {
     time.checked_add(SignedDuration::from_secs(seconds)).unwrap_or(time)
+}
+
+/// A person's record that an adoption has replaced is that person's again when it returns with the end of the route's mark.
+fn disown_returned_records(changes: &mut [Change]) {
+    let value = |record: &Value| ["name", "type", "content"].map(|field| record[field].to_string());
+    let (mut of_people, mut replaced, mut unmarked) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    for change in changes.iter().filter(|change| change.kind == ChangeKind::Delete) {
+        let host = change
+            .before
+            .as_ref()
+            .and_then(|record| text(record, "/name").strip_prefix(names::ingress::MARK_PREFIX));
+        unmarked.extend(host.map(|host| (change.at, host.to_owned())));
+    }
+    for change in changes.iter_mut().filter(|change| change.object == ObjectKind::DnsRecord) {
+        match (&change.before, &change.after) {
+            (Some(record), None) if change.who != OUT_OF_BAND && of_people.contains(&change.id) => {
+                replaced.insert(value(record));
+            }
+            (None, Some(record)) => {
+                if unmarked.contains(&(change.at, text(record, "/name").to_owned()))
+                    && replaced.remove(&value(record))
+                {
+                    OUT_OF_BAND.clone_into(&mut change.who);
+                }
+                of_people.extend((change.who == OUT_OF_BAND).then(|| change.id.clone()));
+            }
+            _ => {}
+        }
+    }
 }

@@ -89,6 +89,9 @@ pub const REGISTRATION_PREFIX: &str = "kflare.dev/registration.";
 /// Begins an annotation on kflare's Lease that describes an object whose resource was let go, as JSON.
 pub const KEPT_OBJECT_PREFIX: &str = "kflare.dev/kept-object.";
 
+/// Begins an annotation on kflare's Lease with the records that a route has replaced at one host, as JSON.
+pub const REPLACED_RECORDS_PREFIX: &str = "kflare.dev/replaced-records.";
+
 /// All annotations: first those that users set, then those that kflare sets.
 pub const ANNOTATIONS: &[&str] = &[
     PAUSED,

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use kinds::cloudflared::LiveRule;
 use plan::dns::{HostOutcome, HostPlan, RecordWrite};
+use plan::model::host_proof::HostProof;
 use plan::model::request::is_placeholder_id;
 use plan::predict::{shown, shown_value};
 use plan::routing::index::preview::{LiveState, TunnelRoutes};
@@ -18,6 +19,9 @@ use serde_json::Value;
 use super::urls::{NumberedRule, Served, UrlMatch};
 use super::{ANYWAY, Difference, RoutingPlan, differences, is_reordered, label, refusal, service_in};
 use crate::output::{Cell, Style, TableStyle, Tone, harmless, is_in_context, lines};
+
+/// Follows a record that an adoption has replaced, and that returns.
+const RESTORED: &str = "as before the adoption";
 
 /// Indentation of table rows.
 const INDENT: &str = "  ";
@@ -194,13 +198,20 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, served: &RoutingPlan, zone: &str, hosts:
         }
         for write in &host.writes {
             rows.push(match write {
+                // A route's own records have no TTL.
+                RecordWrite::Create(wanted) if wanted.other.contains_key("ttl") => {
+                    let what = format!("-> {} ({RESTORED})", wanted.content);
+                    cells(sign("+", Tone::Good), &wanted.name, wanted.kind, &what)
+                }
                 RecordWrite::Create(wanted) => {
                     cells(sign("+", Tone::Good), &wanted.name, wanted.kind, &format!("-> {}", wanted.content))
                 }
                 RecordWrite::Update { name, kind, fields, proof, .. } => {
                     let fields: Vec<String> =
                         fields.iter().map(|(name, value)| format!("{name}: {}", plain(value))).collect();
-                    let what = format!("{} ({proof})", fields.join(", "));
+                    let is_restored = matches!(proof, HostProof::Unneeded(..));
+                    let why = if is_restored { RESTORED.to_owned() } else { proof.to_string() };
+                    let what = format!("{} ({why})", fields.join(", "));
                     cells(sign("~", Tone::Unsure), name, kind, &what)
                 }
                 RecordWrite::Delete { name, kind, proof, .. } => {

@@ -85,14 +85,22 @@ fn is_put_back(facts: &History, change: &Change, host: &str) -> bool {
 }
 
 /// Returns true if the change deletes a CNAME that kflare legitimately pointed at the tunnel and that has not changed
-/// since. Such a record is deleted with its host.
+/// since, or gives it its earlier target back. One of the two happens when its host goes.
 fn deletes_adopted_cname(facts: &History, change: &Change, seconds: i64) -> bool {
     let made_it_ours = |other: &Change| {
         let is_our_edit =
             other.id == change.id && other.kind == ChangeKind::Update && other.who != OUT_OF_BAND;
         is_our_edit && other.after == change.before && asked_for(facts, other, seconds)
     };
-    change.kind == ChangeKind::Delete && facts.changes.iter().any(made_it_ours)
+    let content = |record: Option<&Value>| record.map(|record| record["content"].clone());
+    let is_undone = |other: &Change| {
+        other.id == change.id
+            && other.at < change.at
+            && content(other.before.as_ref()) == content(change.after.as_ref())
+    };
+    let is_restored = content(change.before.as_ref()) != content(change.after.as_ref())
+        && facts.changes.iter().any(is_undone);
+    (change.kind == ChangeKind::Delete || is_restored) && facts.changes.iter().any(made_it_ours)
 }
 
 /// What was written once, when there were no rules, is ours from then on.

@@ -58,6 +58,8 @@ pub struct DesiredHosts {
     pub handed_over: BTreeSet<String>,
     /// The hosts that only published Gateways ask for, each with those Gateways and the marks that would block them.
     pub(crate) blockable: BTreeMap<String, Vec<(RouteKey, BTreeSet<Mark>)>>,
+    /// The hosts that a route adopts, each with the routes that have a login there. That decides whether its records return.
+    pub(crate) adopted_logins: BTreeSet<(String, RouteKey)>,
     /// Whether every route could be read. If not, unused hosts are not cleaned up.
     pub is_complete: bool,
 }
@@ -122,6 +124,7 @@ pub fn desired_hosts(
         }
     }
     DesiredHosts {
+        adopted_logins: adopted_logins(all, &hosts),
         hosts,
         named_by: BTreeMap::from_iter(named_by),
         through: BTreeMap::from_iter(through),
@@ -130,6 +133,21 @@ pub fn desired_hosts(
         blockable: blockable(all),
         is_complete: all.iter().all(|(exposed, _)| exposed.hosts.is_some()),
     }
+}
+
+/// Returns [`DesiredHosts::adopted_logins`].
+fn adopted_logins(
+    all: &[(&Exposed, &TunnelName)],
+    hosts: &BTreeMap<String, DesiredHost>,
+) -> BTreeSet<(String, RouteKey)> {
+    let is_adopted =
+        |host: &&str| matches!(hosts.get(*host), Some(DesiredHost::Serve { adopter: Some(_), .. }));
+    let mut found = BTreeSet::new();
+    for (exposed, _) in all {
+        let adopted = exposed.protected_hosts().filter(is_adopted);
+        found.extend(adopted.map(|host| (host.to_owned(), exposed.route.key.clone())));
+    }
+    found
 }
 
 /// Returns [`DesiredHosts::blockable`].
@@ -179,8 +197,7 @@ fn desired_host(exposed: &Exposed, host: &str, tunnel: &Arc<TunnelName>) -> Desi
             Some(desired_hosts) if desired_hosts.manages_dns && !exposed.without_dns.contains_key(host) => {
                 DesiredHost::Serve {
                     tunnel: tunnel.clone(),
-                    adopter: (desired_hosts.adopts || exposed.adopted_hosts.contains(host))
-                        .then(|| exposed.route.key.clone()),
+                    adopter: exposed.adopts(host).then(|| exposed.route.key.clone()),
                     attributes: desired_hosts.attributes.clone(),
                 }
             }
@@ -205,6 +222,12 @@ impl DesiredHosts {
             beaten: self.beaten.clone(),
             handed_over: self.handed_over.clone(),
             blockable: part(&self.blockable, zone),
+            adopted_logins: self
+                .adopted_logins
+                .iter()
+                .filter(|(host, _)| host.ends_with(zone))
+                .cloned()
+                .collect(),
             is_complete: self.is_complete,
         }
     }

@@ -8,6 +8,7 @@ pub(crate) mod audit;
 pub mod desired;
 mod host;
 mod notices;
+pub(crate) mod replaced;
 mod scope;
 
 use std::collections::BTreeSet;

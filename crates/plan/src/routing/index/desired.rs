@@ -331,6 +331,9 @@ impl Index {
             .iter()
             .filter(|(host, _)| is_below(host))
             .for_each(|host| host.hash(&mut hasher));
+        for login in desired_hosts.adopted_logins.iter().filter(|(host, _)| is_below(&host)) {
+            login.hash(&mut hasher);
+        }
         // A route that loses a host to another tunnel changes no record, but needs a reconcile to get its warning.
         for (key, notice) in &desired_hosts.beaten {
             let Notice::HostElsewhere { host, .. } = notice else { continue };

@@ -202,6 +202,10 @@ pub(crate) struct LastRecordsSync {
     pub(crate) at_previous: Option<BTreeMap<String, String>>,
     /// The hosts that no route names any more, and whose records have yet to be deleted.
     pub(crate) unnamed: BTreeMap<String, UnnamedHost>,
+    /// Whether the Lease is known to have no replaced records of this zone, so that it need not be read.
+    pub(crate) has_nothing_replaced: bool,
+    /// The hosts that are served without their adoption annotation, each with the time at which its replaced records are forgotten.
+    pub(crate) no_longer_adopted: BTreeMap<String, Moment>,
     /// The number of hosts that this cluster serves although a peer with a higher priority holds them.
     pub(crate) on_standby: usize,
     /// The change counter up to which the records are in sync.

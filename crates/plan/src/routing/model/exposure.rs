@@ -182,6 +182,16 @@ impl Exposed {
             && !self.without_dns.contains_key(host)
     }
 
+    /// Whether it may replace the DNS records that one of its hosts has.
+    pub(crate) fn adopts(&self, host: &str) -> bool {
+        self.options.as_ref().is_some_and(|options| options.adopts) || self.adopted_hosts.contains(host)
+    }
+
+    /// The host of each of its paths that needs a login.
+    pub(crate) fn protected_hosts(&self) -> impl Iterator<Item = &str> {
+        self.exposures.iter().filter(|path| path.is_protected).filter_map(|path| path.host.as_deref())
+    }
+
     /// A route of which only the metadata is known.
     pub(crate) fn unknown(route: RouteIdentity, standing: RouteState) -> Self {
         Self {

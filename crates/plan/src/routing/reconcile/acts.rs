@@ -212,7 +212,12 @@ pub fn annotate_lease(
     exists: bool,
     (key, value): (&str, Option<&str>),
 ) -> Act {
-    let body = json!({ "metadata": { "name": lease.name, "annotations": { key: value } } });
+    patch_lease(member, lease, exists, &json!({ key: value }))
+}
+
+/// The same for several annotations, given as a merge patch.
+pub(super) fn patch_lease(member: &MemberId, lease: Key, exists: bool, annotations: &Value) -> Act {
+    let body = json!({ "metadata": { "name": lease.name, "annotations": annotations } });
     let verb = if exists { Verb::Patch } else { Verb::Create };
     kubernetes(member, Write::Claim, Patch { verb, ..Patch::merge(Target::Lease, lease, body) })
 }

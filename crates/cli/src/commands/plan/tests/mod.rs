@@ -31,6 +31,7 @@ mod pull_request;
 mod rejected;
 mod requests;
 mod required_check;
+mod revert;
 mod routing;
 mod rules;
 mod same;

@@ -17,7 +17,7 @@ use crate::{NextCheck, RouteKey};
 impl Records {
     /// Stores the result and queues the affected routes and tunnels.
     pub(super) fn finish(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let (Planned { plans, postponed, has_unknown_tunnels, undeleted, placements }, zone) =
+        let (Planned { plans, postponed, has_unknown_tunnels, undeleted, placements, .. }, zone) =
             (self.planned.take().unwrap_or_default(), &self.facts.zone);
         if self.batches.star_refused && !std::mem::replace(&mut self.last(cx.index).hashes_wildcards, true) {
             // Some writes may have been applied, so start over with a fresh list.

@@ -32,7 +32,9 @@ impl Records {
 
     /// Brings the next reconcile forward to the end of the first grace period.
     pub(super) fn at_end_of_grace(&self, next: NextCheck, cx: &mut UnitContext<'_>) -> NextCheck {
-        let ends = self.last(cx.index).unnamed.values().map(|host| host.until);
+        let last = self.last(cx.index);
+        let ends =
+            last.unnamed.values().map(|host| host.until).chain(last.no_longer_adopted.values().copied());
         let Some(until) = ends.filter(|until| self.began < *until).min() else { return next };
         let left = until.saturating_sub(cx.now);
         match next {

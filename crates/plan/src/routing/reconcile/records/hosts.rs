@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinds::{Key, Reason};
 
+use super::adoption::Adoptions;
 use super::external_dns::takeovers;
 use super::placement::{Placements, Placer};
 use super::{Answers, Flow, Records, UnitContext};
@@ -25,7 +26,7 @@ impl Records {
         standing: &LiveRecords<'_>,
         seen: &Answers,
         cx: &UnitContext<'_>,
-    ) -> Flow<(Vec<HostPlan>, Placements)> {
+    ) -> Flow<(Vec<HostPlan>, Placements, Adoptions)> {
         let (index, resources, desired) = (&*cx.index, cx.resources, &self.desired);
         let (account, zone, tunnels) = (&self.account, &self.facts.zone.id, &self.tunnels);
         let marks = &|registry: &Registry| self.mark_objects(index, registry);
@@ -71,7 +72,8 @@ impl Records {
         }
         placements.has_kept_entries = hosts.register(&plans, &others.take_from, &placements.notes, seen)?;
         placements.unregistered = registry.map(|registry| unregistered(registry, &plans)).unwrap_or_default();
-        Ok((plans, placements))
+        let adoptions = self.plan_adoptions(&mut plans, (&standing.zone, registry), seen, cx)?;
+        Ok((plans, placements, adoptions))
     }
 
     /// Queues an Event for each host that the last batch has moved between two clusters.

@@ -3,6 +3,7 @@
 //! Lists the zone's records, plans each host with `dns::plan_zone`, and sends the writes through `batches`. A stale list
 //! is read again, and writes that might cut off traffic wait.
 
+mod adoption;
 mod detach;
 mod exchange;
 mod external_dns;
@@ -22,6 +23,7 @@ use jiff::Timestamp;
 use kinds::hooks::domain_name::is_below;
 use kinds::limits::{dns_batch, dns_comment};
 
+use self::adoption::Adoptions;
 use self::placement::Placements;
 use super::acts::without_copies;
 use super::step::{Flow, NextStep, end, send};
@@ -98,6 +100,7 @@ struct Planned {
     /// The hosts whose records stay until the ownership registry can be read, each with its warning.
     undeleted: BTreeMap<String, Notice>,
     placements: Placements,
+    adoptions: Adoptions,
 }
 
 impl Unit for Records {
@@ -119,6 +122,7 @@ impl Unit for Records {
             self.hold_moves(seen, cx)?;
             self.select(seen, cx)?;
         }
+        self.store_adoptions(seen, cx)?;
         let batch = self.batches.next(dns_batch(&self.facts.plan).min(HOST_BATCH_MAX));
         match seen.writer(&self.source)?.records(&self.facts.zone.id, batch)? {
             Some(act) if cx.index.is_preview() => send(act),
@@ -128,6 +132,9 @@ impl Unit for Records {
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        if self.absorb_adoptions(&outcome, seen)? {
+            return Ok(());
+        }
         let (plans, desired): (Vec<&HostPlan>, _) = (self.batches.sending.iter().collect(), &self.desired);
         if let Some(LastRecordsSync { synced, .. }) = cx.index.memory().records.get(&self.facts.zone.id) {
             let live = self.live.as_deref().unwrap_or_default();
@@ -365,18 +372,13 @@ impl Records {
             deleted.extend(seen.is_deleted(&self.source, &id)?.then_some(id));
         }
         let unknown: BTreeSet<String> = unknown.collect();
-        let (mut plans, placements) =
+        let (mut plans, placements, adoptions) =
             self.plan_hosts(&ZoneScope { deleted_tunnels: &deleted, ..scope }, &standing, seen, cx)?;
         // The DNSRecord has asked the registry before it made the offer.
         plans.iter_mut().for_each(|plan| replace_former(plan, &self.former, None));
         let undeleted = plans.iter().filter_map(awaits_registry).collect();
         plans.retain(|plan| !self.elsewhere.contains(&plan.host));
-        let mut orphans = orphans(&scope, &standing);
-        orphans.retain(|name| self.desired.is_complete && index.settings().config.domains.includes(name));
-        let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
-        cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
-            format!("CNAME {name} points at the tunnel, but no {ANY_ROUTE} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
-        }));
+        self.report_orphans(orphans(&scope, &standing), cx);
         self.last(cx.index).synced.planned(&plans, &self.desired);
         // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
         // never be proven to be kflare's again.
@@ -404,7 +406,22 @@ impl Records {
             postponed.retain(|leaving| leaving.may_cut_traffic(&routed) && !released.contains(&leaving.host));
             plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
         }
-        Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty(), undeleted, placements })
+        Ok(Planned {
+            plans,
+            postponed,
+            has_unknown_tunnels: !unknown.is_empty(),
+            undeleted,
+            placements,
+            adoptions,
+        })
+    }
+
+    fn report_orphans(&self, mut orphans: BTreeSet<String>, cx: &mut UnitContext<'_>) {
+        orphans.retain(|name| self.desired.is_complete && cx.index.settings().config.domains.includes(name));
+        let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
+        cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
+            format!("CNAME {name} points at the tunnel, but no {ANY_ROUTE} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
+        }));
     }
 
     /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.
