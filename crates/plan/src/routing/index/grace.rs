@@ -2,6 +2,7 @@
 //! successor.
 //!
 //! A finalizer keeps most of them in the cluster. The route of a published Gateway has none, so its last copy stays in memory.
+//! The period keeps the rules and records that are live, and brings none back.
 //! A host that only leaves its route loses its rules at once, and keeps its records for the same period.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -55,7 +55,8 @@ impl Records {
             last.not_removed = not_removed(&plans, rejection).chain(undeleted).collect();
             let frozen = plans.iter().filter(|plan| plan.outcome == HostOutcome::Frozen);
             last.untouched = frozen.map(|plan| &plan.host).chain(&self.elsewhere).cloned().collect();
-            last.desired_digest = is_whole.then_some(self.digest);
+            // A successor asks for the same records as the deleted route, and must queue the zone all the same.
+            last.desired_digest = (is_whole && !self.has_withheld).then_some(self.digest);
             last.tunnels =
                 if may_land || !is_whole { std::mem::take(&mut last.tunnels) } else { self.leads_to() };
             if plans.iter().all(|plan| plan.outcome != HostOutcome::Waiting) {

@@ -7,8 +7,28 @@ use cf_api::budget::Class;
 
 use super::{Records, UnitContext};
 use crate::NextCheck;
+use crate::dns::LiveRecord;
+use crate::routing::dns::desired::DesiredHost;
+use crate::routing::index::Index;
 
 impl Records {
+    /// Leaves a host as it is if it leads to no tunnel, and only routes in their grace period ask for that.
+    pub(super) fn withhold_lost_records(&mut self, live: &[LiveRecord], index: &Index) {
+        let lingering = BTreeSet::from_iter(index.lingering_routes());
+        if lingering.is_empty() {
+            return;
+        }
+        let to_tunnels = live.iter().filter(|record| record.tunnel().is_some());
+        let routed = BTreeSet::from_iter(to_tunnels.map(|record| &record.name));
+        for (host, routes) in self.desired.named_by.iter().filter(|(host, _)| !routed.contains(host)) {
+            if routes.iter().all(|route| lingering.contains(route) || index.is_deleted(route))
+                && let Some(desired @ DesiredHost::Serve { .. }) = self.desired.hosts.get_mut(host)
+            {
+                (*desired, self.has_withheld) = (DesiredHost::Freeze, true);
+            }
+        }
+    }
+
     /// Returns the hosts that no route names, and whose records must not be deleted yet.
     pub(super) fn hosts_in_grace(&self, cx: &mut UnitContext<'_>) -> BTreeSet<String> {
         let plans = self.planned.iter().flat_map(|planned| &planned.plans);

@@ -86,6 +86,8 @@ pub(super) struct Records {
     is_retry_due: bool,
     /// The hosts that detached reconciles were writing when this one began.
     elsewhere: BTreeSet<String>,
+    /// Whether a host gets no record because its routes are in their grace period.
+    has_withheld: bool,
     /// The name of this reconcile, if it is detached.
     detached: Option<MemberId>,
 }
@@ -108,6 +110,7 @@ impl Unit for Records {
         if self.live.is_none() {
             let mut live = self.read(seen, cx)?;
             self.note_present_tunnels(&live, seen, cx)?;
+            self.withhold_lost_records(&live, cx.index);
             self.exchange_hosts(&mut live, cx);
             self.live = Some(live);
         }
@@ -257,6 +260,7 @@ impl Records {
             rewritten: BTreeSet::new(),
             is_retry_due: false,
             elsewhere: BTreeSet::new(),
+            has_withheld: false,
             detached: None,
         };
         let rules = index.within(account).map(|(_, served)| &served.rules);

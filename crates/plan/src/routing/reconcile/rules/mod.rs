@@ -3,6 +3,7 @@
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
 mod ca_files;
+mod grace;
 mod live;
 mod login_marks;
 mod other_clusters;
@@ -102,6 +103,7 @@ impl Unit for Rules {
             self.compare_with_last(registry.as_ref().is_some_and(TunnelRegistry::is_shared), seen, cx);
             self.attribute(cx);
             self.await_lost_class(cx);
+            self.withhold_lost_rules(cx.index);
         }
         if self.write.is_none() {
             self.plan(registry.as_ref(), seen, cx)?;
