@@ -41,15 +41,6 @@ spec:
   decision: non_identity
   include: [{serviceToken: {tokenRef: {name: argocd-cli}}}]
 ---
-apiVersion: kflare.dev/v1alpha1
-kind: AccessApplication
-metadata: {name: argocd-webhook, namespace: argocd}
-spec:
-  accountRef: {name: main}
-  domain: argocd.example.com/api/webhook
-  policies:
-  - {name: Anyone, decision: bypass, include: [{everyone: {}}]}
----
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -72,6 +63,7 @@ metadata:
   name: argocd-webhook
   namespace: argocd
   annotations:
+    kflare.dev/public: "true"
     kflare.dev/backend-protocol: https
 spec:
   ingressClassName: cloudflare-tunnel

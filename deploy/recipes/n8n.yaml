@@ -31,22 +31,9 @@
 # token, as "Let CI in with a service token" in kflare's manual describes.
 #
 # Approvals inside Slack and Telegram call /webhook-waiting-slack and /webhook-waiting-telegram, and chats can open a WebSocket
-# at /chat. To make one of these paths public, add it to both the AccessApplication and the Ingress named n8n-webhooks.
+# at /chat. To make one of these paths public, add it to the Ingress n8n-webhooks.
 #
 # After 125 seconds without a response, the caller gets Cloudflare's error 524. Let a slow workflow respond immediately.
-apiVersion: kflare.dev/v1alpha1
-kind: AccessApplication
-metadata: {name: n8n-webhooks}
-spec:
-  accountRef: {name: main}
-  domain: n8n.example.com/webhook
-  destinations:
-  - {type: public, uri: n8n.example.com/webhook-waiting}
-  - {type: public, uri: n8n.example.com/form}
-  - {type: public, uri: n8n.example.com/form-waiting}
-  policies:
-  - {name: Anyone, decision: bypass, include: [{everyone: {}}]}
----
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -65,6 +52,8 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: n8n-webhooks
+  annotations:
+    kflare.dev/public: "true"
 spec:
   ingressClassName: cloudflare-tunnel
   rules:

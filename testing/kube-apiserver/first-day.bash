@@ -101,5 +101,6 @@ first_day_can_be_undone() {
     removed_person_loses_access
     wrong_values_file_is_refused
     apps_are_deleted_and_applied_again
+    developer_needs_no_administrator
     uninstall_needs_no_annotation
 }

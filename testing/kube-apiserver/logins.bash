@@ -55,3 +55,39 @@ login_moves_to_an_own_application_and_back() {
     [ "$(audience_of blog.example.com)" = "$tag" ] || fail "the login has another audience tag"
     holds "a login moves to an application of the user and back"
 }
+
+as_developer() { quietly --as developer --namespace team "$@"; }
+route_with() { # NAME PATH ANNOTATION
+    as_developer create ingress "$1" --class cloudflare-tunnel --rule "news.example.com$2*=news:80" --annotation "$3"
+}
+
+developer_applies_both_apps() {
+    sed 's/n8n.example.com/flows.example.com/' deploy/recipes/n8n.yaml | as_developer apply -f -
+    route_with news / kflare.dev/public=true
+    route_with news-admin /admin kflare.dev/login=you@example.com
+    eventually "n8n is behind its login" is_behind_login / flows
+    eventually "its webhooks are public" edge_answers 200 /webhook/a flows
+    eventually "the blog's /admin is behind its login" is_behind_login /admin news
+    eventually "the rest of the blog is public" edge_answers 200 / news
+    edge_answers 403 '/admin;x' news || fail "another spelling of /admin is not refused"
+}
+
+developer_needs_no_administrator() {
+    in_both_clusters create namespace team
+    quietly create rolebinding developer --namespace team --clusterrole edit --user developer
+    in_both_clusters create service clusterip -n team n8n --tcp 5678
+    in_both_clusters create service clusterip -n team news --tcp 80
+    use_namespace team
+    add_endpoint n8n 5678
+    add_endpoint news 80
+    use_namespace default
+    eventually "the developer may edit routes" k --as developer --namespace team auth can-i create ingresses
+    traces >"$scratch/traces"
+    developer_applies_both_apps
+    as_developer delete --wait=false ingresses --all
+    eventually "the prune has left nothing" traces_are "$scratch/traces"
+    developer_applies_both_apps
+    holds "a developer with the role edit applies, prunes and restores a public webhook and a protected /admin"
+    quietly delete --wait=false namespace team
+    eventually "the developer's namespace is deleted" is_gone namespace/team
+}

@@ -396,6 +396,18 @@ pub const LOGIN_ADDRESSES_MAX: usize = 1_000;
 /// The policies in one login annotation. An AccessApplication has room for one more, which has the addresses.
 pub const LOGIN_POLICIES_MAX: usize = 99;
 
+/// The addresses of a host's login, and of its bypass, which is what an AccessApplication can list.
+pub const LOGIN_DESTINATIONS_MAX: usize = 50;
+
+/// The bytes of a path that a login can list.
+pub const LOGIN_PATH_BYTES_MAX: usize = 200;
+
+/// The protected paths whose Service a login stores. They then take under half of the 256 KiB that its annotations may have.
+pub const LOGIN_SERVICES_MAX: usize = 200;
+
+/// The pause between two lists of a zone in which a login waits for another tool's record. external-dns writes once a minute.
+pub const FOREIGN_RECORD_RECHECK: Duration = Duration::from_secs(120);
+
 /// The mistakes that are reported for one login annotation.
 pub const LOGIN_MISTAKES_MAX: usize = 5;
 

@@ -111,6 +111,7 @@ pub const ANNOTATIONS: &[&str] = &[
     SPEC_STAMP,
     issued::PREVIOUS_SECRET,
     LOGIN_ROUTES,
+    LOGIN_PATHS,
     TUNNEL_TAKEN,
     KEPT_HOSTS,
 ];
@@ -148,9 +149,12 @@ pub const CREATED_FOR: &str = "kflare.dev/created-for";
 /// Annotation on such an application with the routes that it protects, as `Kind/name`, separated by commas. A route that only
 /// loses [`LOGIN`] stays listed, and so keeps cloudflared's check.
 pub const LOGIN_ROUTES: &str = "kflare.dev/login-routes";
+/// Annotation on such an application with its protected paths, as `path=service`, separated by commas. By it, a path keeps its login
+/// after its route is gone.
+pub const LOGIN_PATHS: &str = "kflare.dev/login-paths";
 /// The value of [`CREATED_FOR`].
 pub const CREATED_FOR_LOGIN: &str = "login";
-/// Ingress annotation. If `true`, it is served although it asks another controller to restrict access.
+/// Route annotation. If `true`, anyone may reach its paths, despite a login of its host or another controller's restriction.
 pub const PUBLIC: &str = "kflare.dev/public";
 /// AccessApplication annotation. If `true`, it gets no warning although anybody can log in.
 pub const OPEN_LOGIN: &str = "kflare.dev/open-login";
@@ -217,12 +221,22 @@ const LABEL_BYTES_MAX: usize = 63;
 /// Starts the label of a name that no label can hold. A hash of the name follows.
 pub(crate) const HASHED_LABEL: &str = "hash.";
 
-/// Whether a resource is the AccessApplication of the annotation [`LOGIN`]. A user's copy of one may have kept the label, but is
-/// not named after its host.
+/// Whether a resource is the AccessApplication of the annotation [`LOGIN`], or its bypass. A user's copy of one may have kept the
+/// label, but is not named after its host.
 #[must_use]
 pub fn is_login(resource: &crate::Resource) -> bool {
     resource.label(CREATED_FOR) == Some(CREATED_FOR_LOGIN)
-        && resource.spec["domain"] == resource.metadata.name
+        && crate::json::text(&resource.spec, "domain").split('/').next()
+            == Some(login_host(&resource.metadata.name))
+}
+
+/// Follows the host in the name of a login's bypass. No top-level domain has that name, so no host's login does.
+pub const BYPASS_ENDING: &str = ".public";
+
+/// The host of a login or of its bypass, given the application's name.
+#[must_use]
+pub fn login_host(name: &str) -> &str {
+    name.strip_suffix(BYPASS_ENDING).unwrap_or(name)
 }
 
 /// The value of the label that stores a Cloudflare ID.

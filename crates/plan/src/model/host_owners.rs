@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-use kinds::{Key, Resource};
+use kinds::Resource;
 
 use crate::dns::namespaces::HostHolders;
 use crate::model::snapshot::Lookup;
@@ -17,8 +17,8 @@ pub trait RouteHosts: Debug + Send + Sync {
     /// Returns the rules that routes ask of the tunnel with this ID, or `None` if it is not one of theirs.
     fn rules_of_tunnel(&self, id: &str) -> Option<&[serde_json::Value]>;
 
-    /// Whether a route would be open without the application of a login, and has not said that it is public.
-    fn relies_on(&self, application: &Key) -> bool;
+    /// Whether the deletion or the edit of a login's application would open a path that has not said that it is public.
+    fn relies_on(&self, application: &Resource) -> bool;
 
     /// Whether a route that is not being deleted names the host.
     fn asks_for(&self, host: &str) -> bool;

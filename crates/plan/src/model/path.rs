@@ -5,6 +5,8 @@
 
 use kinds::cloudflared::PathExpression;
 
+use crate::limits::LOGIN_PATH_BYTES_MAX;
+
 /// Checks whether cloudflared accepts a regular expression. The error describes the problem.
 pub type Compiles<'a> = &'a dyn Fn(&str) -> Result<(), String>;
 
@@ -36,6 +38,8 @@ pub enum Matching {
     Anywhere,
     /// It matches the whole path, as in Gateway API.
     Whole,
+    /// It is literal, and matches that path and all below it in each spelling that an origin may take for it.
+    AnySpelling,
 }
 
 /// A declared path. A prefix other than `/` is stored without its trailing slash, which does not affect matching.
@@ -54,6 +58,10 @@ const MATCH_ALL: &[&str] =
     &["", "/", "/*", "/.*", ".*", "^", "^/", "^/.*", "^.*", "/(.*)", "/?(.*)", "/()(.*)"];
 /// The flag that makes an expression case-insensitive.
 const IGNORE_CASE: &str = "(?i)";
+/// What an origin may take for a slash between two segments. Java's servers ignore what follows a `;`.
+const ANY_SLASH: &str = r"(;[^/]*)?[/\\]";
+/// What an origin may take for the end of a segment.
+const ANY_END: &str = r"([/;\\]|$)";
 /// The characters that must be escaped in a regular expression.
 pub(crate) const SPECIAL: &str = r"\.+*?()|[]{}^$";
 
@@ -99,6 +107,10 @@ impl Path {
             PathKind::Expression => Some(match self.matching {
                 // The path is decoded, so `.` must also match the line break that `%0A` becomes.
                 Matching::Whole => format!("^(?s:{text})$"),
+                Matching::AnySpelling => {
+                    let segments = escaped(text.trim_start_matches('/')).replace('/', ANY_SLASH);
+                    format!("{IGNORE_CASE}^/{segments}{ANY_END}")
+                }
                 _ if matches_all(Some(text)) => text.to_owned(),
                 Matching::Anywhere => text.to_owned(),
                 Matching::Start => anchored(text),
@@ -108,6 +120,27 @@ impl Path {
             PathKind::Prefix => Some(format!("^{}(/|$)", escaped(text))),
             PathKind::Exact => Some(format!("^{}$", escaped(text))),
         }
+    }
+
+    /// The path by which an Access application can cover it, which is empty for `/`. A pattern has none, nor has an exact `/`.
+    pub(crate) fn address(&self) -> Option<&str> {
+        if matches_all(self.expression().as_deref()) {
+            return Some("");
+        }
+        let text =
+            if self.kind == PathKind::Expression { self.text.trim_start_matches('^') } else { &self.text };
+        let text = text.trim_end_matches('/');
+        let is_plain = |segment: &str| {
+            !["", ".", ".."].contains(&segment)
+                && segment.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._~@:".contains(&byte))
+        };
+        (text.len() <= LOGIN_PATH_BYTES_MAX && text.strip_prefix('/')?.split('/').all(is_plain))
+            .then_some(text)
+    }
+
+    /// Whether it only takes the other spellings of a protected path.
+    pub(crate) fn is_for_spellings(&self) -> bool {
+        self.matching == Matching::AnySpelling
     }
 
     /// Whether it is the regular expression of an HTTPRoute.
@@ -141,6 +174,12 @@ impl Path {
         }
         if let Some(text) = literal.and_then(|text| text.strip_suffix('$')).and_then(plain) {
             return Self::new(PathKind::Exact, &text);
+        }
+        let spellings = expression
+            .strip_prefix(IGNORE_CASE)
+            .and_then(|rest| rest.strip_prefix('^')?.strip_suffix(ANY_END));
+        if let Some(text) = spellings.and_then(|text| plain(&text.replace(ANY_SLASH, "/"))) {
+            return Self::regex(&text, Matching::AnySpelling);
         }
         let (rest, matching) = match expression.strip_prefix(IGNORE_CASE) {
             Some(rest) => (rest, Matching::StartIgnoringCase),

@@ -38,6 +38,9 @@ pub struct Progress {
     pub(crate) dependent: Option<Box<str>>,
     /// For the application of a login annotation: the address of another that covers its host.
     pub(crate) covered_by: Option<Box<str>>,
+    /// For such an application, once the others are listed: each new path of its spec that another decides about, with that
+    /// one's address.
+    pub(crate) overridden: Option<Box<[(String, String)]>>,
     /// The progress towards a new object.
     pub create: CreateProgress,
     pub(crate) update: UpdateProgress,

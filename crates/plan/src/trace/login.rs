@@ -337,13 +337,16 @@ fn missing_bypass(context: &Context<'_, '_>, application: &Application) -> Optio
     let route = rule.route.as_ref().filter(|route| route.kind != CONFIGURATION_KIND)?;
     let audience = application.audience.as_ref()?;
     context.rules.require_token(audience).then(|| {
+        let (how, annotation) = match application.gate.policies.are_from_route {
+            true => (format!("set annotation {} to \"true\" on it", names::PUBLIC), names::LOGIN),
+            false => ("add an application with a bypass policy for that path".to_owned(), names::ACCESS),
+        };
         let hint = format!(
-            "{route} names no application, but {} covers {}{}, so callers must log in; to make it public, add an \
-             application with a bypass policy for that path, or else set annotation {}",
+            "{route} names no application, but {} covers {}{}, so callers must log in; to make it public, {how}, or else \
+             set annotation {annotation}",
             application.id,
             context.host,
             context.request.start.trim_end_matches('~'),
-            names::ACCESS
         );
         (route.clone(), hint)
     })

@@ -40,13 +40,19 @@ impl<'f> Request<'f> {
         let rest = path.text.split_once(&start).map_or("", |(_, rest)| rest);
         let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| rest.starts_with(prefix));
         let ends_segment = starts_with(&["/", "(/|$)"]) && !starts_with(&["/?", "/*"]);
-        if path.kind == PathKind::Expression && !ends_segment && !rule.is_protected {
+        if path.kind == PathKind::Expression
+            && !ends_segment
+            && !rule.is_protected
+            && !path.is_for_spellings()
+        {
             start.push('~');
         }
         let suffix = match path.kind {
             PathKind::Exact => " (exact)",
             // The expression is kflare's own.
-            PathKind::Expression if matches!(rule.backend, Backend::Closed(_)) => "",
+            PathKind::Expression if matches!(rule.backend, Backend::Closed(_)) || path.is_for_spellings() => {
+                ""
+            }
             PathKind::Expression => " (regex)",
             PathKind::Prefix => "",
         };
@@ -88,8 +94,14 @@ impl<'f> DeclaredRules<'f> {
 
     /// One request for each rule and each of the `others`. `/` stands for the remaining paths, if they may be served.
     pub(super) fn requests<'p>(&self, others: impl Iterator<Item = (&'p str, bool)>) -> Vec<Request<'f>> {
-        let mut requests =
-            Vec::from_iter(self.all.iter().filter(|rule| rule.serves()).map(|rule| Request::of_rule(rule)));
+        // The rule for a path's other spellings counts only if the path has no rule of its own.
+        let is_secondary = |rule: &Rule| {
+            let path = Path::of_expression(rule.path.as_deref());
+            path.is_for_spellings()
+                && self.first(&path.text).is_some_and(|first| first.position != rule.position)
+        };
+        let serving = self.all.iter().filter(|rule| rule.serves() && !is_secondary(rule));
+        let mut requests = Vec::from_iter(serving.map(|rule| Request::of_rule(rule)));
         requests.extend(others.map(|(path, is_exact)| Request::of_path(path, is_exact, self)));
         let has_root = requests.iter().any(|request| request.label == "/" && !request.is_exact);
         if requests.is_empty()

@@ -145,7 +145,9 @@ fn may_stay_served(routes: &Routes, login: &Resource) -> bool {
     let mut rules = routes.tunnels.iter().flat_map(|tunnel| &tunnel.rules);
     // The rules of a route on an unknown tunnel were not read.
     routes.foreign.iter().any(|route| *route.namespace == *login.metadata.namespace)
-        || rules.any(|rule| is_kept_rule(rule) && rule.host.as_deref() == Some(&login.metadata.name))
+        || rules.any(|rule| {
+            is_kept_rule(rule) && rule.host.as_deref() == Some(kinds::names::login_host(&login.metadata.name))
+        })
 }
 
 /// The routes that the uninstall leaves in place, given the Gateways and routes that it could not release.

@@ -1,6 +1,6 @@
 //! Keeps a hostname from being served without its login: before its application exists, and while that is edited.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
@@ -41,11 +41,20 @@ pub fn is_protected_by(application: &Value, host: &str) -> bool {
     application["type"] != "bookmark" && uris(application).iter().any(|uri| overlaps(split(uri).0, host))
 }
 
-/// The addresses at which a new application for a whole host would override one that has another domain.
+/// Follows the host in the name of a login that lists paths.
+pub const PATHS_SUFFIX: &str = " (protected paths)";
+/// Follows the host in the name of the bypass for a login's public paths.
+pub const BYPASS_SUFFIX: &str = " (public paths)";
+
+/// The addresses at which the application of a route's annotation would override another.
 #[derive(Debug, Default)]
 pub struct ForeignAddresses {
     hosts: BTreeSet<String>,
     wildcards: Vec<String>,
+    /// The hosts that are an application's domain. That may be the host's own login.
+    domains: BTreeSet<String>,
+    /// The addresses with a path, by host.
+    paths: BTreeMap<String, Vec<String>>,
 }
 
 impl ForeignAddresses {
@@ -62,6 +71,13 @@ impl ForeignAddresses {
                     all.wildcards.extend((is_whole || !is_wide_open(&application)).then_some(uri));
                 } else if is_whole && (!path.is_empty() || application["domain"] != host) {
                     all.hosts.insert(host.to_owned());
+                } else if is_whole {
+                    all.domains.insert(host.to_owned());
+                } else if !text(&application, "name")
+                    .strip_prefix(host)
+                    .is_some_and(|suffix| [PATHS_SUFFIX, BYPASS_SUFFIX].contains(&suffix))
+                {
+                    all.paths.entry(host.to_owned()).or_default().push(uri.clone());
                 }
             }
         }
@@ -74,6 +90,47 @@ impl ForeignAddresses {
         let wildcard = || self.wildcards.iter().find(|uri| matches_pattern(split(uri).0, host, '.'));
         self.hosts.get(host).or_else(wildcard).map(String::as_str)
     }
+
+    /// Returns each of the [`new_paths`] of an application that would override another, with that one's address.
+    #[must_use]
+    pub fn overridden(&self, application: &Resource) -> Vec<(String, String)> {
+        let is_bypass = admits_everyone(&application.spec);
+        let other = |uri: &str| {
+            let (host, path) = split(uri);
+            let of_path = self.paths.get(host).into_iter().flatten().find(|other| covers(other, host, path));
+            let wider = if is_bypass {
+                self.covering(host)
+            } else if stored(application).any(|own| covers(own, host, path)) {
+                None
+            } else {
+                self.covering(host).or(self.domains.get(host).map(String::as_str))
+            };
+            of_path.map(String::as_str).or(wider).map(str::to_owned)
+        };
+        new_paths(application).into_iter().filter_map(|uri| other(&uri).map(|other| (uri, other))).collect()
+    }
+}
+
+/// Returns the addresses with a path that an application asks for, and does not have in Cloudflare yet.
+#[must_use]
+pub fn new_paths(application: &Resource) -> Vec<String> {
+    let mut all = uris(&application.spec);
+    all.retain(|uri| uri.contains('/') && stored(application).all(|own| !own.eq_ignore_ascii_case(uri)));
+    all
+}
+
+/// Returns the spec without these addresses, or `None` if it has no other.
+#[must_use]
+pub fn without_addresses(spec: &Value, is_dropped: impl Fn(&str) -> bool) -> Option<Value> {
+    let main = json!({ "uri": spec["domain"] });
+    let mut rest = [&main]
+        .into_iter()
+        .chain(items(spec, "destinations"))
+        .filter(|address| !is_dropped(text(address, "uri")));
+    let mut narrower = spec.clone();
+    narrower["domain"] = rest.next()?["uri"].clone();
+    narrower["destinations"] = rest.cloned().collect();
+    Some(narrower)
 }
 
 /// Returns the name of an application that asks for a login at a path of `original`, but not at that of its `alias`.

@@ -12,8 +12,10 @@ use serde_json::{Value, json};
 pub use self::addresses::{covers, split};
 use self::addresses::{is_private, is_public, normalized};
 pub(crate) use self::login::awaited_login;
+pub use self::login::{
+    BYPASS_SUFFIX, PATHS_SUFFIX, new_paths, overlaps, unprotected_hosts, without_addresses,
+};
 pub use self::login::{ForeignAddresses, is_protected_by, missing_login};
-pub use self::login::{overlaps, unprotected_hosts};
 pub use self::policies::is_opaque;
 use super::derived::{self, derived_hooks};
 use super::{access_rules, hooks, nested};

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::addresses::{covers, split, uris};
 use super::login::{admits_everyone, former, is_wide_open, overlaps};
 use crate::Resource;
-use crate::cloudflared::LiveRule;
+use crate::cloudflared::{LiveRule, RequiredToken};
 use crate::generated::access_application::KIND;
 use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
 use crate::hooks::pool_tunnels::{active, host_of, pools_of, tunnel_of};
@@ -27,6 +27,8 @@ struct Address<'a> {
     path: &'a str,
     /// Whether the application is being deleted, and not edited.
     is_deleted: bool,
+    /// The audience of the application's tokens.
+    audience: Option<&'a str>,
     /// The addresses of the other applications that let everyone through.
     bypassed: &'a [String],
 }
@@ -61,7 +63,13 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
         if zones.is_empty() && !CLOUDFLARE_DOMAINS.iter().any(|domain| is_below(pattern, domain)) {
             unseen.insert(pattern.to_owned());
         }
-        let address = Address { pattern, path, is_deleted: application.is_deleting(), bypassed: &bypassed };
+        let address = Address {
+            pattern,
+            path,
+            is_deleted: application.is_deleting(),
+            audience: application.status_str("/aud"),
+            bypassed: &bypassed,
+        };
         for zone in &zones {
             open.extend(address.open_balancers(zone, list));
             records.extend(address.open_records(zone, list, &mut open));
@@ -95,7 +103,7 @@ impl Address<'_> {
         for record in records.iter().filter(|record| record["proxied"] == true) {
             let (name, tunnel) = (text(record, "name"), tunnel_id(record));
             if name == pattern || !name.starts_with('*') {
-                if !stays_closed(tunnel, name, list, |rules| self.is_closed(rules, name)) {
+                if !stays_closed(tunnel, name, list, |rules| self.remains_closed(rules, name)) {
                     open.push(format!("the DNS record of {name}"));
                 }
                 workers.extend(self.open_workers(name, zone, list));
@@ -146,7 +154,7 @@ impl Address<'_> {
             let is_checked = |origin: &Value| {
                 let asked = host_of(origin).unwrap_or_else(|| host.to_owned());
                 stays_closed(tunnel_of(origin).as_deref(), &asked, list, |rules| {
-                    self.is_closed(rules, &asked)
+                    self.remains_closed(rules, &asked)
                 })
             };
             let is_known = balancer["enabled"] == false || !pools.is_empty();
@@ -155,6 +163,21 @@ impl Address<'_> {
             }
         }
         open
+    }
+
+    /// Whether the address is closed with these rules, and also once the application's own routes are gone. Those may be deleted or
+    /// moved in the same commit, and the host's other rules then get their requests.
+    fn remains_closed(&self, rules: &[Value], host: &str) -> bool {
+        let is_own = |rule: &LiveRule<'_>| {
+            let token = rule.origin.and_then(RequiredToken::of);
+            token.is_some_and(|token| token.audiences().any(|audience| Some(audience) == self.audience))
+        };
+        let of_others = rules.iter().filter(|rule| {
+            let rule = LiveRule::read(rule);
+            rule.host == Some(host) && !is_own(&rule)
+        });
+        let last = json!({ "service": "http_status:404" });
+        self.is_closed(rules, host) && self.is_closed(of_others.chain([&last]), host)
     }
 
     /// Whether a tunnel with these rules passes on no request for the address without a token, except those that are public

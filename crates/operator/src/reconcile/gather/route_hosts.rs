@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use kinds::json::text;
+use kinds::names::is_login;
 use kinds::names::routing::APPLICATION_KIND;
 use plan::model::host_claims::{NeededHolders, needed_holders};
 use plan::model::{Lookup, Member, RouteHosts, Snapshot};
@@ -23,7 +25,7 @@ impl RouteHosts for OfIndex {
         self.0.of_tunnel(id)
     }
 
-    fn relies_on(&self, application: &kinds::Key) -> bool {
+    fn relies_on(&self, application: &kinds::Resource) -> bool {
         self.0.relies_on(application)
     }
 
@@ -37,7 +39,10 @@ impl RouteHosts for OfIndex {
 }
 
 fn needs_rules(member: &Member) -> bool {
-    member.kind.balancing.is_some() || member.kind.name == APPLICATION_KIND && member.object.is_deleting()
+    // Only a login for paths can have given up an address because of its routes.
+    let is_for_paths = || is_login(&member.object) && text(&member.object.spec, "domain").contains('/');
+    member.kind.balancing.is_some()
+        || member.kind.name == APPLICATION_KIND && (member.object.is_deleting() || is_for_paths())
 }
 
 fn listed<T>(value: Option<T>) -> Lookup<T> {

@@ -4,13 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-use kinds::Key;
+use kinds::{Key, Resource};
 use serde_json::{Value, json};
 
 use super::view::RoutingView;
 use super::{Index, TunnelSource};
 use crate::dns::host::covers;
 use crate::routing::model::RouteState;
+use crate::routing::model::login_paths::is_within;
 use crate::routing::tunnel::rules::{Rule, assemble};
 
 /// The routes of the cluster.
@@ -20,6 +21,8 @@ pub struct HostRules {
     cluster_domain: String,
     /// The applications of logins that a route relies on without asking for them.
     relied_on: BTreeSet<Key>,
+    /// Those whose spec may lack an address that the routes need.
+    too_narrow: BTreeSet<Key>,
     named_hosts: Arc<BTreeSet<String>>,
     /// The tunnels whose rules kflare writes, or may write, by ID. After a start, the default tunnel has none yet. Each has its
     /// rules once a deletion has asked for them.
@@ -38,11 +41,20 @@ impl Index {
             }
         }
         let view = self.view()?;
-        let logins = self.login_routes(&view).into_iter();
-        let relied_on = logins.filter(|(_, routes)| !routes.relying.is_empty()).map(|(key, _)| key).collect();
+        let (mut relied_on, mut too_narrow) = (BTreeSet::new(), BTreeSet::new());
+        let logins = self.login_routes(&view);
+        for (key, _, created) in self.created_applications() {
+            let Some(routes) = logins.get(key) else { continue };
+            let is_covered = |address: &String| created.addresses.iter().any(|own| is_within(address, own));
+            relied_on.extend(routes.rely_on_login().then(|| key.clone()));
+            if !routes.paths.is_some_and(|paths| paths.wanted.login.iter().all(is_covered)) {
+                too_narrow.insert(key.clone());
+            }
+        }
         Some(HostRules {
             view,
             relied_on,
+            too_narrow,
             named_hosts: Arc::clone(&self.memory.named_hosts),
             cluster_domain: self.settings.config.cluster_domain.clone(),
             tunnels,
@@ -67,10 +79,11 @@ impl HostRules {
         Some(rules.get_or_init(|| self.rules(tunnel)))
     }
 
-    /// Whether a route would be open without the application of a login, and has not said that it is public.
+    /// Whether the deletion or the edit of a login's application would open a path that has not said that it is public.
     #[must_use]
-    pub fn relies_on(&self, application: &Key) -> bool {
-        self.relied_on.contains(application)
+    pub fn relies_on(&self, application: &Resource) -> bool {
+        let affected = if application.is_deleting() { &self.relied_on } else { &self.too_narrow };
+        affected.contains(&application.key())
     }
 
     /// Whether a route that is not being deleted names the host.

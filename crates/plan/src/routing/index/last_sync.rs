@@ -234,6 +234,8 @@ pub(crate) struct LastRecordsSync {
     pub(crate) conflicts: BTreeMap<String, HostOutcome>,
     /// The hosts of routes whose record belongs to a DNSRecord.
     pub(crate) claimed: BTreeSet<String>,
+    /// The change counter at the last list, and the tunnel to which it showed each host to lead by a record that is not a route's.
+    pub(crate) foreign_targets: (u64, BTreeMap<String, String>),
     /// The IDs of the records at the hosts of routes.
     pub(crate) addresses: BTreeSet<String>,
     /// The names of the CNAMEs that have been reported as left behind.

@@ -3,16 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kinds::names::PUBLIC;
-use kinds::{Key, Resource};
+use kinds::Key;
+use kinds::cloudflared::{LiveRule, RequiredToken};
+use kinds::names::{PUBLIC, login_host};
+use serde_json::Value;
 
 use super::Index;
 use super::view::{Routed, RoutingView};
 use crate::RouteKey;
 use crate::model::Projection;
 use crate::routing::model::login::{Created, LoginRequest};
+use crate::routing::model::login_paths::{LoginPaths, Says};
 use crate::routing::model::{
-    Application, Exposed, Exposure, HoldReason, Notice, Required, RouteIdentity, RouteState, Wakes,
+    Application, Exposed, Exposure, HoldReason, Notice, Required, RouteIdentity, RouteState, TokenCheck,
+    Wakes, matches_all,
 };
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::ROUTES;
@@ -26,8 +30,24 @@ pub(crate) struct LoginRoutes<'v> {
     pub(crate) relying: Vec<(&'v RouteIdentity, &'v Exposed)>,
     /// The routes of the host that are public by their own word, or have another application.
     pub(crate) others: BTreeSet<&'v RouteKey>,
-    /// Those of them that say that they are public, and have a path that no other application decides about.
-    pub(crate) overruled: BTreeSet<&'v RouteKey>,
+    pub(crate) paths: Option<&'v LoginPaths>,
+}
+
+impl LoginRoutes<'_> {
+    /// Whether every protected path is closed, because it lies below a public `/` and Access cannot name it.
+    pub(crate) fn have_no_address(&self) -> bool {
+        self.paths.is_some_and(|paths| paths.wanted.login.is_empty())
+    }
+
+    /// Whether the deletion of the application would open a path that has not said that it is public.
+    pub(crate) fn rely_on_login(&self) -> bool {
+        !self.have_no_address()
+            && (!self.relying.is_empty() || self.paths.is_some_and(|paths| !paths.kept.is_empty()))
+    }
+
+    pub(crate) fn need_login(&self) -> bool {
+        self.rely_on_login() || !self.have_no_address() && !self.asking.is_empty()
+    }
 }
 
 fn requests(routed: &Routed) -> impl Iterator<Item = &LoginRequest> {
@@ -67,8 +87,14 @@ impl Index {
         }
         let mut by_host = BTreeMap::<&str, Vec<(&Key, &Created)>>::new();
         for (key, _, created) in self.created_applications() {
-            by_host.entry(&key.name).or_default().push((key, created));
-            all.entry(key.clone()).or_default();
+            let host = login_host(&key.name);
+            if host == key.name.as_str() {
+                by_host.entry(host).or_default().push((key, created));
+            }
+            all.entry(Key::new(&key.namespace, host)).or_default();
+        }
+        for (key, routes) in &mut all {
+            routes.paths = view.login_paths.get(key);
         }
         for routed in &view.exposed {
             for exposure in routed.exposed.named() {
@@ -83,11 +109,10 @@ impl Index {
                 for (key, created) in keys {
                     let is_listed = route.key.namespace == key.namespace && created.lists(&route.key);
                     let routes = all.entry((*key).clone()).or_default();
-                    if !self.relies_on_login(&routed.exposed, exposure, host, is_listed) {
+                    let is_left_open =
+                        routes.paths.is_some_and(|paths| paths.left_open.as_ref() == Some(&route.key));
+                    if is_left_open || !self.relies_on_login(&routed.exposed, exposure, host, is_listed) {
                         routes.others.insert(&route.key);
-                        routes
-                            .overruled
-                            .extend(self.is_overruled(&route.key, exposure, host).then_some(&route.key));
                     } else if routes.relying.last().is_none_or(|(last, _)| *last != route) {
                         routes.relying.push((route, &routed.exposed));
                     }
@@ -100,12 +125,6 @@ impl Index {
             });
         }
         all
-    }
-
-    fn is_overruled(&self, route: &RouteKey, exposure: &Exposure, host: &str) -> bool {
-        let is_public = |own: Resource| own.annotation(PUBLIC) == Some("true") && declared(&own).is_none();
-        self.object(route.kind, &route.key()).is_some_and(is_public)
-            && self.applications_of_path(host, exposure).next().is_none()
     }
 
     /// The users' applications that take a path from the login of its whole host.
@@ -135,12 +154,19 @@ impl Index {
     }
 
     /// Closes the routes that disagree with the oldest of their login, and keeps the check of those that have only lost the
-    /// annotation.
+    /// annotation. Decides about the paths of each login's host.
     pub(super) fn apply_logins(&self, view: &mut RoutingView) {
         if !self.memory.logins.is_used {
             return;
         }
-        let mut checks = BTreeMap::<RouteKey, Vec<_>>::new();
+        let asked = view.exposed.iter().flat_map(requests).map(|request| &request.application);
+        let existing = self
+            .created_applications()
+            .map(|(key, ..)| key)
+            .filter(|key| login_host(&key.name) == key.name.as_str());
+        let logins = BTreeSet::from_iter(asked.chain(existing));
+        view.login_paths = self.login_paths(view, logins.iter().copied());
+        let (mut checks, mut waiting) = (BTreeMap::<RouteKey, Vec<_>>::new(), BTreeSet::new());
         let applications = self.watched.topology.applications.as_ref();
         for (key, routes) in self.login_routes(view) {
             let oldest = routes.asking.first().map(|(request, _)| &request.admitted);
@@ -148,9 +174,19 @@ impl Index {
             {
                 checks.entry(request.route.key.clone()).or_default().push((key.name.to_string(), None));
             }
-            let Some(application) = applications.and_then(|all| all.get(&key)) else { continue };
+            let application = applications.and_then(|all| all.get(&key));
+            if application.is_none_or(|application| application.check.is_err()) {
+                waiting.extend(
+                    self.waiting_routes(&key, &routes, view)
+                        .into_iter()
+                        .map(|route| (route, key.name.to_string())),
+                );
+            }
+            let Some(application) = application else { continue };
             // Without the check, the guard sees that deleting the application would open the route.
-            let Some(created) = application.created.as_ref().filter(|created| !created.is_deleting) else {
+            let Some(created) =
+                application.created.as_ref().filter(|created| !created.is_deleting && created.has_object)
+            else {
                 continue;
             };
             for (route, exposed) in routes.relying {
@@ -170,6 +206,48 @@ impl Index {
                 access.checks.insert(Some(host.clone()), check.clone());
                 access.refusals.retain(|refusal| check.is_none() || refusal.host != *host);
             }
+        }
+        for (route, host) in waiting {
+            Arc::make_mut(&mut view.exposed[route].exposed).withheld.push((Some(host), None));
+        }
+        self.check_login_paths(view);
+    }
+
+    /// Returns the positions of the routes that say nothing, and whose new paths wait for a login that is yet to exist.
+    fn waiting_routes(&self, key: &Key, routes: &LoginRoutes<'_>, view: &RoutingView) -> Vec<usize> {
+        let is_coming = routes.asking.iter().any(|(request, routed)| {
+            !routed.exposed.is_paused()
+                && !self.is_deleted_with_parents(&request.route.key)
+                && routed.exposed.closed_logins().any(|host| host == key.name.as_str())
+        });
+        let (true, Some(LoginPaths { paths, .. })) = (is_coming, routes.paths) else { return Vec::new() };
+        // A guest's annotation must not hold up the paths of the namespace that has the host.
+        let oldest =
+            paths.iter().min_by_key(|path| view.exposed[path.position.0].exposed.claimant(&key.name));
+        let is_holder = oldest.is_some_and(|oldest| oldest.route.namespace == key.namespace);
+        let silent = paths.iter().filter(|path| path.says == Says::Nothing);
+        silent
+            .filter(|path| is_holder || path.route.namespace == key.namespace)
+            .map(|path| path.position.0)
+            .collect()
+    }
+
+    /// Remembers the hosts whose rules check a token at a path when kflare starts. In a rebuilt cluster, their login exists
+    /// although its application is yet to be created.
+    pub(crate) fn note_earlier_logins(&mut self, live: &[Value]) {
+        for rule in live.iter().map(LiveRule::read).filter(|rule| !matches_all(rule.path)) {
+            let audience = rule.origin.and_then(RequiredToken::of).and_then(|token| token.audiences().next());
+            self.memory.logins.earlier.extend(rule.host.map(str::to_owned).zip(audience.map(str::to_owned)));
+        }
+    }
+
+    /// Forgets those whose application is in the cluster.
+    pub(crate) fn forget_known_logins(&mut self) {
+        if !self.memory.logins.earlier.is_empty() {
+            let all = self.watched.topology.applications.iter().flat_map(BTreeMap::values);
+            let known =
+                BTreeSet::from_iter(all.flat_map(|application| &application.check).map(TokenCheck::audience));
+            self.memory.logins.earlier.retain(|_, audience| !known.contains(audience));
         }
     }
 

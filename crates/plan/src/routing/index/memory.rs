@@ -115,4 +115,8 @@ pub(crate) struct LoginMemory {
     pub(crate) unneeded_since: BTreeMap<Key, Moment>,
     /// When each application was created or deleted, until the watch shows a change of it.
     pub(crate) unseen_writes: BTreeMap<Key, Moment>,
+    /// The audience that a path of each host required at the start, until an application of the cluster has it.
+    pub(crate) earlier: BTreeMap<String, String>,
+    /// The change counter and the time at which each zone was last queued, to see where another tool's record leads.
+    pub(crate) asked_zones: BTreeMap<String, (u64, Moment)>,
 }

@@ -45,6 +45,9 @@ impl Index {
         self.apply_logins(&mut view);
         self.close_unpublished_paths(&mut view);
         self.close_restricted_paths(&mut view);
+        if self.memory.logins.is_used {
+            self.check_other_spellings(&mut view);
+        }
         self.note_lost_class(&mut view);
         if self.is_preview() {
             view.class_problems = self.class_problems();

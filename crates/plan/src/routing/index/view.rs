@@ -13,6 +13,7 @@ use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::covers;
 use crate::model::RouteKey;
+use crate::routing::model::login_paths::LoginPaths;
 use crate::routing::model::{
     Assignment, Exposed, HoldReason, Notice, RouteState, Selection, Unshared, is_frozen, is_observed,
 };
@@ -69,6 +70,8 @@ pub struct RoutingView {
     pub(crate) without_class: BTreeSet<String>,
     /// The Warnings for the routes of other controllers that ask for a login, which they cannot get.
     pub unmet_logins: Vec<(RouteKey, Notice)>,
+    /// What the routes of each login's host say about their paths. A host that only has a login for `/` is left out.
+    pub(crate) login_paths: BTreeMap<Key, LoginPaths>,
     /// The name of each published IngressClass that has a mistake, with its cause. Only a command's view has them.
     pub class_problems: Vec<(String, String)>,
     /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.

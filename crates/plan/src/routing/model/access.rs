@@ -34,6 +34,12 @@ pub struct TokenCheck {
     aud_tag: [String; 1],
 }
 
+impl TokenCheck {
+    pub(crate) const fn audience(&self) -> &String {
+        &self.aud_tag[0]
+    }
+}
+
 /// What must protect a route, or the reason why the route is closed without it.
 pub(crate) type Requirement = Result<Required, String>;
 
@@ -183,6 +189,16 @@ impl Application {
     pub(crate) fn addresses(&self) -> impl Iterator<Item = (&str, &str)> {
         let all = self.domains.iter().map(|domain| split(domain));
         all.map(|(host, path)| (host, path.trim_end_matches("/*").trim_end_matches('/')))
+    }
+
+    /// The paths of its addresses on exactly this host.
+    pub(crate) fn paths_at(&self, host: &str) -> Vec<String> {
+        self.addresses().filter(|(own, _)| *own == host).map(|(_, path)| path.to_owned()).collect()
+    }
+
+    /// Whether it is the bypass that kflare has created for the public paths of a login's host.
+    pub(crate) const fn is_bypass_of_login(&self) -> bool {
+        self.created.is_some() && self.bypass.is_some()
     }
 
     /// A quick test that rules out most applications. Every route asks it of all of them.

@@ -1,11 +1,13 @@
 //! Defines what a route asks for with `kflare.dev/login`, and what routing reads of the application that results.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
+use kinds::hooks::access_application::split;
 use kinds::json::{items, text};
-use kinds::names::{LOGIN_ROUTES, is_login};
+use kinds::names::routing::APPLICATION_KIND;
+use kinds::names::{BYPASS_ENDING, LOGIN_PATHS, LOGIN_ROUTES, is_login, login_host};
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
@@ -67,6 +69,12 @@ pub(crate) struct Created {
     pub(crate) people: u64,
     /// The entries of [`LOGIN_ROUTES`].
     pub(crate) routes: BTreeSet<String>,
+    /// The entries of [`LOGIN_PATHS`], by address.
+    pub(crate) services: BTreeMap<String, String>,
+    /// The paths that its spec has on its host.
+    pub(crate) addresses: Vec<String>,
+    /// Whether it has, or has had, an object in Cloudflare.
+    pub(crate) has_object: bool,
     /// The message of its Ready condition, if that is false. An outage of Cloudflare counts only until it has an audience tag.
     pub(crate) problem: Option<String>,
     pub(crate) is_deleting: bool,
@@ -87,6 +95,11 @@ impl Created {
             spec: spec_digest(&application.spec),
             people: Admitted::of(application).people(),
             routes: routes.map(str::to_owned).collect(),
+            services: services(application.annotation(LOGIN_PATHS).unwrap_or_default()),
+            addresses: addresses(application),
+            has_object: kinds::kind(APPLICATION_KIND).is_some_and(|kind| {
+                kind.external_id(application).or(application.status_str(kind.identity.status)).is_some()
+            }),
             problem: problem.map(|ready| text(ready, "message").to_owned()),
             is_deleting: application.is_deleting(),
         })
@@ -98,12 +111,36 @@ impl Created {
     }
 }
 
+/// The key of the application that opens the public paths of a login's host.
+pub(crate) fn bypass_of(login: &Key) -> Key {
+    Key::new(&login.namespace, &format!("{}{BYPASS_ENDING}", login.name))
+}
+
+fn addresses(application: &Resource) -> Vec<String> {
+    let (host, domain) = (login_host(&application.metadata.name), text(&application.spec, "domain"));
+    let further = items(&application.spec, "destinations").iter().map(|destination| text(destination, "uri"));
+    let all = [domain].into_iter().chain(further).map(split);
+    all.filter(|(own, _)| *own == host).map(|(_, path)| path.to_owned()).collect()
+}
+
+fn services(annotation: &str) -> BTreeMap<String, String> {
+    let entries = annotation.split(',').filter_map(|entry| entry.split_once('='));
+    entries.map(|(path, service)| (path.trim_end_matches('/').to_owned(), service.to_owned())).collect()
+}
+
+/// The value of [`LOGIN_PATHS`], unless it would be empty.
+pub(crate) fn path_entries(services: &BTreeMap<String, String>) -> Option<String> {
+    let entries =
+        services.iter().map(|(address, service)| format!("/{}={service}", address.trim_start_matches('/')));
+    (!services.is_empty()).then(|| Vec::from_iter(entries).join(","))
+}
+
 /// The entry of a route in [`LOGIN_ROUTES`].
 pub(crate) fn route_entry(route: &RouteKey) -> String {
     format!("{}/{}", route.kind, route.name)
 }
 
-/// Hashes the fields of a spec that the annotation decides.
+/// Hashes the part of a spec that says who may enter.
 pub(crate) fn spec_digest(spec: &Value) -> u64 {
-    BuildHasherDefault::<DefaultHasher>::default().hash_one((&spec["domain"], &spec["policies"]))
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(&spec["policies"])
 }

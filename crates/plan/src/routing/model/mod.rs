@@ -11,6 +11,7 @@ pub mod events;
 pub mod exposure;
 pub(crate) mod https;
 pub(crate) mod login;
+pub(crate) mod login_paths;
 pub(crate) mod marks;
 pub mod notice;
 pub mod options;

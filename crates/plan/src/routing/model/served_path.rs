@@ -102,6 +102,15 @@ impl Exposure {
         }
     }
 
+    /// Names the Service or the host that its requests reach, without a port. `None` if it does not forward.
+    pub(crate) fn backend(&self) -> Option<String> {
+        let (_, origin) = self.service.split_once("://")?;
+        match self.behind.as_deref() {
+            Some(Behind::Controller(service)) => Some(service.to_string()),
+            _ => origin.split(':').next().map(str::to_owned),
+        }
+    }
+
     pub(crate) fn closure(&self) -> Option<&Closure> {
         match self.behind.as_deref()? {
             Behind::Closed(closure) => Some(closure),

@@ -86,7 +86,7 @@ pub(super) fn of_classes(
         .filter_map(|key| topology.get(of, key))
         .find(|one| one.annotation(REQUIRE_ACCESS).is_some())?;
     Some(Err(format!(
-        "{} {} requires Access; set annotation {ACCESS} to the name of an {APPLICATION_KIND}, or use another class",
+        "{} {} requires Access; set annotation {LOGIN} or {ACCESS}, or use another class",
         of.kind, class.metadata.name
     )))
 }
@@ -264,7 +264,8 @@ mod tests {
         ];
         let known = super::super::annotations::known();
         for key in others.into_iter().chain(known.filter(|key| {
-            ![ACCESS, LOGIN, kinds::names::LOGIN_ROUTES, kinds::names::OPEN_LOGIN].contains(key)
+            ![ACCESS, LOGIN, kinds::names::LOGIN_ROUTES, kinds::names::LOGIN_PATHS, kinds::names::OPEN_LOGIN]
+                .contains(key)
         })) {
             assert!(!is_attempt(key), "{key}");
         }

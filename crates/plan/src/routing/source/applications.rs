@@ -21,7 +21,8 @@ impl Exposed {
         for exposure in self.exposures.iter().filter(|one| forwards(&one.service)) {
             let Some(host) = &exposure.host else { continue };
             if exposure.is_protected {
-                let near = all.iter().filter(|(_, other)| other.may_cover(host));
+                let near =
+                    all.iter().filter(|(_, other)| other.may_cover(host) && !other.is_bypass_of_login());
                 let own = || all.values().filter(|application| application.may_cover(host));
                 refusals.extend(near.flat_map(|other| refused(host, exposure, other, own())));
                 continue;
@@ -30,8 +31,11 @@ impl Exposed {
             let namespace = &self.claimant(host).key.namespace;
             let mut own =
                 all.range(Key::new(namespace, "")..).take_while(|(key, _)| key.namespace == *namespace);
-            if let Some((key, one)) = own.find(|(_, one)| one.unprotected.iter().any(|it| overlaps(it, host)))
-            {
+            // What waits for the login of an annotation is decided by path.
+            let is_awaited = |one: &Application| {
+                one.created.is_none() && one.unprotected.iter().any(|pattern| overlaps(pattern, host))
+            };
+            if let Some((key, one)) = own.find(|(_, one)| is_awaited(one)) {
                 let text = format!(
                     "host {host:?} returns 503 until {APPLICATION_KIND} {key} protects it; see its Ready condition"
                 );

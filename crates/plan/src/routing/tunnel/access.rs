@@ -150,7 +150,9 @@ impl<'a> Protection<'a> {
                     Some(own) => own.is_public(),
                     None if is_ignored => {
                         let covering = others.iter().filter(|one| {
-                            one.host == rule.host && (one.path == rule.path || one.path.may_hide(&rule.path))
+                            one.host == rule.host
+                                && !one.path.is_for_spellings()
+                                && (one.path == rule.path || one.path.may_hide(&rule.path))
                         });
                         covering
                             .min_by_key(|one| (&one.place, &one.route))

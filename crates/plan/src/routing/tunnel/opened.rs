@@ -24,9 +24,14 @@ pub struct Opened {
     pub route: RouteKey,
 }
 
+/// The rule for the other spellings of a path comes and goes with that of the path.
+fn is_declared(expression: Option<&str>) -> bool {
+    !Path::of_expression(expression).is_for_spellings()
+}
+
 /// The `live` rules that have the token check.
 pub(crate) fn checked(live: &[Value]) -> impl Iterator<Item = Protected> {
-    let all = live.iter().map(LiveRule::read).filter(LiveRule::has_check);
+    let all = live.iter().map(LiveRule::read).filter(|rule| rule.has_check() && is_declared(rule.path));
     all.filter_map(|rule| {
         Some((rule.host?.to_owned(), rule.path.map(str::to_owned), rule.service.to_owned()))
     })
@@ -34,13 +39,13 @@ pub(crate) fn checked(live: &[Value]) -> impl Iterator<Item = Protected> {
 
 /// The protected ones of these rules. Unlike a live rule, they tell a closed route from one with a missing Service.
 pub(crate) fn protected(rules: &[Rule]) -> impl Iterator<Item = Protected> {
-    let all = rules.iter().filter(|rule| rule.is_protected);
+    let all = rules.iter().filter(|rule| rule.is_protected && is_declared(rule.path.as_deref()));
     all.filter_map(|rule| Some((rule.host.clone()?, rule.path.clone(), rule.service.clone())))
 }
 
 /// Compares the `live` and `wanted` rules of a tunnel. `lifted` are the protected rules that are removed, from any tunnel.
 pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protected>) -> BTreeSet<Opened> {
-    if lifted.is_empty() && checked(live).next().is_none() {
+    if lifted.is_empty() && !live.iter().any(|rule| LiveRule::read(rule).has_check()) {
         return BTreeSet::new();
     }
     let mut by_host: BTreeMap<&str, Vec<LiveRule<'_>>> = BTreeMap::new();

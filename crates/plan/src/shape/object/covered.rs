@@ -1,13 +1,15 @@
 //! Keeps the application of a route's login annotation from overriding another application, which its namespace could not edit.
 
 use kinds::Reason;
-use kinds::hooks::access_application::ForeignAddresses;
+use kinds::hooks::access_application::{ForeignAddresses, new_paths, without_addresses};
 use kinds::json::text;
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{ACCESS, LOGIN, is_login};
+use kinds::names::{ACCESS, LOGIN, PUBLIC, is_login};
+use serde_json::Value;
 
+use super::opening;
 use crate::limits::POLL_INTERVAL_MIN;
-use crate::model::{Hold, Member};
+use crate::model::{ApplyTask, Desired, Hold, Member, Observed, Step, hold_from_fault};
 
 pub(super) fn applies(member: &Member) -> bool {
     member.kind.name == APPLICATION_KIND && is_login(&member.object)
@@ -15,11 +17,58 @@ pub(super) fn applies(member: &Member) -> bool {
 
 /// Notes the address of another application that covers the member's host.
 pub(super) fn note(member: &mut Member, addresses: &ForeignAddresses) {
-    member.progress.covered_by = addresses.covering(text(&member.object.spec, "domain")).map(Box::from);
+    let domain = text(&member.object.spec, "domain");
+    member.progress.covered_by = addresses.covering(domain).map(Box::from);
+    member.progress.overridden = Some(addresses.overridden(&member.object).into());
+}
+
+/// Whether the member asks for a new path, and does not know yet whether another application has that.
+pub(super) fn needs_list(member: &Member) -> bool {
+    applies(member) && member.progress.overridden.is_none() && !new_paths(&member.object).is_empty()
+}
+
+/// Returns the hold for the first new path that another application decides about.
+fn path_conflict(member: &Member) -> Option<Hold> {
+    let (own, other) = member.progress.overridden.as_deref()?.first()?;
+    let message = format!(
+        "another application already decides about {own:?}, as {other:?}; delete that one, or remove annotation {LOGIN} or \
+         {PUBLIC} from the path's route"
+    );
+    Some(Hold {
+        retry_after: Some(POLL_INTERVAL_MIN),
+        may_clear: true,
+        ..Hold::new(Reason::HostNotAllowed, message)
+    })
+}
+
+/// Plans an update without the new paths that another application decides about. The rest of it may take access away.
+pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+    let ApplyTask { member, context, .. } = *task;
+    if needs_list(member) {
+        match &member.found {
+            Observed::Unread => return Ok(Step::Reading),
+            Observed::Failed(fault) => {
+                return Err(hold_from_fault(member, fault, "list the other applications"));
+            }
+            Observed::Seen(..) | Observed::Absent(_) => {}
+        }
+    }
+    let Some(hold) = path_conflict(member) else { return opening::update(task, live, external) };
+    let is_overridden = |uri: &str| member.progress.overridden.iter().flatten().any(|(own, _)| own == uri);
+    // Without any address, the application would have to stay as it is.
+    let spec = without_addresses(&member.object.spec, is_overridden).ok_or_else(|| hold.clone())?;
+    let desired = Desired::of(member.kind, &spec, &context.parents).map_err(|_| hold.clone())?;
+    match opening::update(&ApplyTask { desired: &desired, ..*task }, live, external)? {
+        Step::Done => Err(hold),
+        step => Ok(step),
+    }
 }
 
 /// Fails if a new application would take a host from another.
 pub(super) fn ensure_uncovered(member: &Member) -> Result<(), Hold> {
+    if let Some(hold) = path_conflict(member) {
+        return Err(hold);
+    }
     let Some(address) = &member.progress.covered_by else { return Ok(()) };
     let message = format!(
         "another application already covers the host, as {address:?}; use another host, or replace annotation {LOGIN} with \

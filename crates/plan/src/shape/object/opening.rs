@@ -34,11 +34,11 @@ pub(super) fn next_rules<'m>(member: &'m Member, tunnel: &str) -> Option<&'m [Va
 /// Returns what a deletion or an edit waits for, given what it would open.
 ///
 /// A record does not hold up the application of a login annotation once no route relies on it, because whoever may only edit
-/// routes could not confirm that deletion.
+/// routes could not confirm that deletion or edit.
 pub(super) fn problem(member: &Member, opened: &Opened) -> Option<String> {
     let routes = &member.host_owners.routes;
     let is_released = names::is_login(&member.object)
-        && routes.found().is_some_and(|routes| !routes.relies_on(&member.object.key()));
+        && routes.found().is_some_and(|routes| !routes.relies_on(&member.object));
     match routes {
         _ if is_released && opened.is_only_records => None,
         Lookup::Unknown(why) if opened.problem.is_none() => {

@@ -205,7 +205,9 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
             Observed::Unread => return Need::Item(external.to_owned()),
             Observed::Seen(..)
                 if matches!(member.found, Observed::Unread)
-                    && (watches_for_duplicate(member, context) || followed::follows_address(member)) =>
+                    && (watches_for_duplicate(member, context)
+                        || followed::follows_address(member)
+                        || super::covered::needs_list(member)) =>
             {
                 return Need::Lookup;
             }

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{ACCESS, LOGIN, LOGIN_ROUTES, PUBLIC};
+use kinds::names::{ACCESS, LOGIN, LOGIN_PATHS, LOGIN_ROUTES};
 use serde_json::{Value, json};
 
 use super::new::{NewLogins, Obstacle};
+use super::paths::{set_login_addresses, wanted};
 use super::{ApplicationWrite, Logins, advice, closed, spec};
 use crate::RouteKey;
 use crate::limits::LOGIN_WRITE_SHOWS_WITHIN;
@@ -16,18 +17,19 @@ use crate::protective::NAMESPACE_DELETED;
 use crate::routing::index::GatewayApi;
 use crate::routing::index::logins::LoginRoutes;
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::model::login::{Created, LoginRequest, route_entry, spec_digest};
-use crate::routing::model::{Application, Moment, Notice, RouteState};
+use crate::routing::model::login::{Created, LoginRequest, path_entries, route_entry, spec_digest};
+use crate::routing::model::login_paths::LoginPaths;
+use crate::routing::model::{Application, Moment};
 use crate::routing::reconcile::UnitContext;
 use crate::routing::source::declared_hosts;
 
 pub(super) struct Planner<'a, 'c> {
-    cx: &'a UnitContext<'c>,
-    view: &'a RoutingView,
+    pub(super) cx: &'a UnitContext<'c>,
+    pub(super) view: &'a RoutingView,
     new: NewLogins<'a, 'c>,
     /// The applications that have a wildcard in a host.
     wildcards: Vec<(&'a Key, &'a Application)>,
-    logins: Logins,
+    pub(super) logins: Logins,
     unneeded_since: BTreeMap<Key, Moment>,
 }
 
@@ -51,20 +53,23 @@ impl<'a, 'c> Planner<'a, 'c> {
         (self.logins, self.unneeded_since)
     }
 
-    fn stays(&self, route: &RouteKey) -> bool {
+    pub(super) fn stays(&self, route: &RouteKey) -> bool {
         !self.cx.index.is_deleted_with_parents(route)
     }
 
     pub(super) fn plan(&mut self, key: &Key, routes: &LoginRoutes<'_>) {
         let application = self.cx.index.topology().applications.as_ref().and_then(|all| all.get(key));
-        let agreement = self.agreement(key, routes);
+        let agreement = if routes.have_no_address() { None } else { self.agreement(key, routes) };
+        let is_working = application.is_some_and(|application| application.check.is_ok());
         match (application, application.and_then(|application| application.created.as_deref())) {
             (Some(application), Some(created)) => {
                 self.warn_of_remaining(key, application, created, routes);
+                if is_working {
+                    self.warn_of_paths(key, created, routes);
+                }
                 match agreement {
                     Some(agreement) => {
                         self.explain(key, application, &agreement);
-                        self.warn_of_overruled(key, application, routes);
                         self.update(key, application, created, &agreement, routes);
                     }
                     None if created.is_deleting => {}
@@ -77,8 +82,15 @@ impl<'a, 'c> Planner<'a, 'c> {
                 );
                 agreement.iter().for_each(|agreement| self.close_all(agreement, &why));
             }
-            (None, _) => agreement.iter().for_each(|agreement| self.create(key, agreement)),
+            (None, _) => agreement.iter().for_each(|agreement| self.create(key, agreement, routes.paths)),
         }
+        if let Some(paths) = routes.paths {
+            self.warn_of_closed(key, paths, is_working);
+        }
+        if !is_working {
+            self.warn_of_withheld(key, routes);
+        }
+        self.plan_bypass(key, routes);
     }
 
     /// Finds the oldest route that stays, and warns those that disagree with it.
@@ -112,7 +124,7 @@ impl<'a, 'c> Planner<'a, 'c> {
     }
 
     /// Whether the application has just been written, and the watch has yet to show that.
-    fn awaits_watch(&mut self, key: &Key) -> bool {
+    pub(super) fn awaits_watch(&mut self, key: &Key) -> bool {
         let until =
             self.cx.index.memory().logins.unseen_writes.get(key).map(|sent| *sent + LOGIN_WRITE_SHOWS_WITHIN);
         let until = until.filter(|until| self.cx.now < *until);
@@ -120,7 +132,7 @@ impl<'a, 'c> Planner<'a, 'c> {
         until.is_some()
     }
 
-    fn create(&mut self, key: &Key, agreement: &Agreement<'_>) {
+    fn create(&mut self, key: &Key, agreement: &Agreement<'_>, paths: Option<&LoginPaths>) {
         let Agreement { request, routed, routes } = agreement;
         let labels = self.cx.index.topology().namespaces.get(key.namespace.as_str());
         if routed.exposed.is_paused() || labels.is_some_and(|labels| labels.contains_key(NAMESPACE_DELETED)) {
@@ -135,15 +147,24 @@ impl<'a, 'c> Planner<'a, 'c> {
             }
             return;
         }
-        match self.new.manifest(request, routed, spec.fields) {
+        let mut fields = spec.fields;
+        set_login_addresses(&mut fields, &key.name, &wanted(paths), &Value::Null);
+        match self.new.manifest(request, routed, fields) {
+            Ok(_) if paths.is_some_and(|paths| !self.locks_no_site(key, paths)) => {}
             Ok(_) if self.awaits_watch(key) => {}
             Ok(mut body) => {
-                body["metadata"]["annotations"] = annotations(&routes.iter().map(route_entry).collect());
+                body["metadata"]["annotations"] =
+                    json!({ LOGIN_ROUTES: joined(&routes.iter().map(route_entry).collect()) });
                 let write =
                     ApplicationWrite { verb: Verb::Create, key: key.clone(), body, routes: routes.clone() };
                 self.logins.writes.push_back(write);
             }
             Err(Obstacle::Refused(why)) => self.close_all(agreement, &why),
+            Err(Obstacle::ForeignRecord { zone, refusal }) => {
+                let since = self.logins.zones.entry(zone).or_default();
+                *since = self.cx.index.since(&routed.exposed.route.key).max(*since);
+                refusal.iter().for_each(|why| self.close_all(agreement, why));
+            }
             Err(Obstacle::Pending) => {}
         }
     }
@@ -214,10 +235,6 @@ impl<'a, 'c> Planner<'a, 'c> {
             );
             self.advise_all(agreement, &text);
         }
-        let asking = routes.asking.iter().map(|(request, _)| &request.route.key);
-        let former = asking.chain(routes.relying.iter().map(|(route, _)| &route.key));
-        let former = former.filter(|route| route.namespace == key.namespace && created.lists(route));
-        let listed: BTreeSet<String> = agreement.routes.iter().chain(former).map(route_entry).collect();
         let is_edited = spec_digest(&spec.fields) != created.spec;
         if agreement.routed.exposed.is_paused() {
             let oldest = agreement.request.route.key.member();
@@ -229,14 +246,50 @@ impl<'a, 'c> Planner<'a, 'c> {
                     ),
                 );
             }
-        } else if is_edited || listed != created.routes {
-            let body = json!({ "metadata": { "annotations": annotations(&listed) }, "spec": spec.fields });
-            self.write(Verb::Patch, key, body, agreement.routes.clone());
+        } else {
+            self.patch(key, created, is_edited.then_some(spec.fields), &agreement.routes, routes);
         }
     }
 
+    /// Writes what has changed of a login: the `fields` that say who may enter, its addresses, and what it remembers.
+    fn patch(
+        &mut self,
+        key: &Key,
+        created: &Created,
+        fields: Option<Value>,
+        agreeing: &[RouteKey],
+        routes: &LoginRoutes<'_>,
+    ) {
+        let asking = routes.asking.iter().map(|(request, _)| &request.route.key);
+        let former = asking.chain(routes.relying.iter().map(|(route, _)| &route.key));
+        let former = former.filter(|route| route.namespace == key.namespace && created.lists(route));
+        let listed: BTreeSet<String> = agreeing.iter().chain(former).map(route_entry).collect();
+        let services = routes.paths.map(|paths| paths.services.clone()).unwrap_or_default();
+        let addresses = self.next_addresses(key, created, routes.paths);
+        if fields.is_none()
+            && (&listed, &services, &addresses) == (&created.routes, &created.services, &created.addresses)
+        {
+            return;
+        }
+        let (mut spec, before) =
+            (fields.unwrap_or_else(|| json!({})), self.cx.resources.get(APPLICATION_KIND, key));
+        set_login_addresses(
+            &mut spec,
+            &key.name,
+            &addresses,
+            before.found().map_or(&Value::Null, |before| &before.spec),
+        );
+        let annotations = json!({ LOGIN_ROUTES: joined(&listed), LOGIN_PATHS: path_entries(&services) });
+        self.write(
+            Verb::Patch,
+            key,
+            json!({ "metadata": { "annotations": annotations }, "spec": spec }),
+            agreeing.to_vec(),
+        );
+    }
+
     /// Plans a write that fails if the application has changed since it was cached, and so may have lost its label.
-    fn write(&mut self, verb: Verb, key: &Key, mut body: Value, routes: Vec<RouteKey>) {
+    pub(super) fn write(&mut self, verb: Verb, key: &Key, mut body: Value, routes: Vec<RouteKey>) {
         let existing = self.cx.resources.get(APPLICATION_KIND, key);
         let Some(existing) = existing.found() else { return };
         body["metadata"]["uid"] = json!(existing.metadata.uid);
@@ -245,63 +298,8 @@ impl<'a, 'c> Planner<'a, 'c> {
         self.logins.writes.push_front(ApplicationWrite { verb, key: key.clone(), body, routes });
     }
 
-    /// Warns the routes that are behind a login although they do not ask for it. Beside a route that does, that is expected.
-    fn warn_of_remaining(
-        &mut self,
-        key: &Key,
-        application: &Application,
-        created: &Created,
-        routes: &LoginRoutes<'_>,
-    ) {
-        for (route, exposed) in &routes.relying {
-            let is_former = route.key.namespace == key.namespace && created.lists(&route.key);
-            // A route with a mistake in its annotation has a Warning about that.
-            let has_mistake = self
-                .cx
-                .index
-                .row(route.key.kind, &route.key.key())
-                .is_none_or(|row| row.application.is_some());
-            if (is_former || routes.asking.is_empty())
-                && !has_mistake
-                && exposed.standing == RouteState::Served
-                && self.stays(&route.key)
-            {
-                let fix = format!(
-                    "set annotation {LOGIN} to keep it, or {PUBLIC} to \"true\" on each route of the host to remove it"
-                );
-                if application.check.is_ok() {
-                    let text = format!(
-                        "host {:?} still needs the login of {APPLICATION_KIND} {key}; {fix}",
-                        key.name
-                    );
-                    if routes.asking.is_empty() {
-                        self.logins
-                            .warn(&route.key, Notice::LoginUnasked { host: key.name.to_string(), text });
-                    } else {
-                        self.logins.advise(&route.key, &key.name, text);
-                    }
-                } else if is_former && !application.is_pending && !created.is_deleting {
-                    self.logins.close(&route.key, &key.name, &format!("its login is not Ready; {fix}"));
-                }
-            }
-        }
-    }
-
-    /// Warns the routes that say that they are public, while another route asks for a login at their host.
-    fn warn_of_overruled(&mut self, key: &Key, application: &Application, routes: &LoginRoutes<'_>) {
-        let host = &key.name;
-        for route in &routes.overruled {
-            if application.check.is_ok() && self.stays(route) {
-                let text = format!(
-                    "annotation {PUBLIC} has no effect at host {host:?}, because another route's annotation {LOGIN} protects \
-                     the whole host; use another host, or give the path an {APPLICATION_KIND} with a bypass policy"
-                );
-                self.logins.advise(route, host, text);
-            }
-        }
-    }
-
-    /// Deletes an application at once if its routes have given it up, and otherwise after the grace period.
+    /// Deletes an application at once if its routes have given it up or it never got its object, and otherwise after the grace
+    /// period. One that stays for the routes that rely on it still follows their paths.
     fn delete_if_unneeded(
         &mut self,
         key: &Key,
@@ -310,20 +308,27 @@ impl<'a, 'c> Planner<'a, 'c> {
         routes: &LoginRoutes<'_>,
     ) {
         let index = &*self.cx.index;
-        let is_given_up =
-            routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
+        let is_given_up = !created.has_object
+            || routes.have_no_address() && !routes.asking.is_empty()
+            || routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
         // The user's application gets the object in Cloudflare, so nothing that relies on it is opened.
         let mut all = index.topology().applications.iter().flatten();
         let has_successor = is_given_up
             && all.any(|(other, own)| other.namespace == key.namespace && own.succeeds(application));
-        let relying = if has_successor { &[][..] } else { &routes.relying };
-        if relying.iter().any(|(route, _)| self.stays(&route.key)) {
+        let is_relied_on = routes.rely_on_login() && !has_successor && created.has_object;
+        let relying = routes.relying.iter().map(|(route, _)| &route.key);
+        let mut relying = relying.chain(routes.paths.iter().flat_map(|paths| paths.kept.values()));
+        if is_relied_on && relying.any(|route| self.stays(route)) {
+            if !routes.relying.iter().any(|(route, exposed)| exposed.is_paused() && created.lists(&route.key))
+            {
+                self.patch(key, created, None, &[], routes);
+            }
             return;
         }
         let since = index.memory().logins.unneeded_since.get(key).copied().unwrap_or(self.cx.now);
         self.unneeded_since.insert(key.clone(), since);
         // A deleted route is served until its rules are removed.
-        if !routes.asking.is_empty() || !relying.is_empty() {
+        if is_relied_on || !routes.asking.is_empty() && !routes.have_no_address() {
             return;
         }
         // The deletion would wait anyway, but a route that asks for its login again could not take it back.
@@ -363,6 +368,7 @@ impl<'a, 'c> Planner<'a, 'c> {
             .values()
             .filter(|tunnel| tunnel.ours().is_some() && !tunnel.rules.is_deleted);
         let may_keep_rule = routes.others.is_empty()
+            && routes.asking.is_empty()
             && tunnels.any(|tunnel| tunnel.rules.at.is_none() || tunnel.rules.kept_hosts.contains(host));
         let is_unreadable = |routed: &Routed| {
             routed.exposed.hosts.is_none() && routed.exposed.route.key.namespace == key.namespace
@@ -385,6 +391,6 @@ impl<'a, 'c> Planner<'a, 'c> {
     }
 }
 
-fn annotations(routes: &BTreeSet<String>) -> Value {
-    json!({ LOGIN_ROUTES: Vec::from_iter(routes.iter().map(String::as_str)).join(",") })
+fn joined(routes: &BTreeSet<String>) -> String {
+    Vec::from_iter(routes.iter().map(String::as_str)).join(",")
 }

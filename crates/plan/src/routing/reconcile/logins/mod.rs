@@ -5,11 +5,14 @@
 
 mod decide;
 mod new;
+mod paths;
 mod spec;
+mod warnings;
 
 use std::collections::{BTreeMap, VecDeque};
 
 use cf_api::budget::Class;
+use kinds::names::login_host;
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Key, Reason};
 use serde_json::Value;
@@ -19,9 +22,9 @@ use super::progress::changed;
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ReconcileError, acts};
-use crate::limits::{CATCH_UP_DELAY, LOGIN_WRITE_SHOWS_WITHIN};
-use crate::model::Verb;
+use crate::limits::{CATCH_UP_DELAY, FOREIGN_RECORD_RECHECK, LOGIN_WRITE_SHOWS_WITHIN};
 use crate::model::finding::Scope;
+use crate::model::{Projection, Verb};
 use crate::routing::model::{Moment, Notice, Severity, warning};
 use crate::routing::source::member_of;
 use crate::{NextCheck, Outcome, RouteKey};
@@ -39,6 +42,8 @@ struct ApplicationWrite {
 pub(super) struct Logins {
     writes: VecDeque<ApplicationWrite>,
     notices: BTreeMap<RouteKey, Vec<Notice>>,
+    /// The zones to list, each with the change counter that the list must have seen.
+    zones: BTreeMap<String, u64>,
     /// When to reconcile again without an event.
     due: Option<Moment>,
     /// The change counter of the routes that the writes were planned for.
@@ -51,6 +56,7 @@ impl Logins {
         let (false, Some(view)) = (cx.index.settings().config.observes_only, cx.index.view()) else {
             return end(NextCheck::Wait);
         };
+        cx.index.forget_known_logins();
         let mut planner = Planner::new(cx, &view);
         for (key, routes) in cx.index.login_routes(&view) {
             planner.plan(&key, &routes);
@@ -60,7 +66,26 @@ impl Logins {
             logins.warn(route, warning.clone());
         }
         cx.index.memory_mut().logins.unneeded_since = unneeded_since;
+        logins.ask_zones(cx);
         Ok(Self { routes_changed: cx.index.objects_changed(), ..logins })
+    }
+
+    /// Has the zones listed in which a login waits for another tool's record, because no event shows that.
+    fn ask_zones(&mut self, cx: &mut UnitContext<'_>) {
+        let mut before = std::mem::take(&mut cx.index.memory_mut().logins.asked_zones);
+        for (zone, since) in std::mem::take(&mut self.zones) {
+            let asked = match before.remove(&zone) {
+                Some((counter, at)) if counter >= since && cx.now < at + FOREIGN_RECORD_RECHECK => {
+                    (counter, at)
+                }
+                _ => {
+                    cx.wakes.push(Projection::HostRecords.member(Key::new("", &zone)));
+                    (since, cx.now)
+                }
+            };
+            self.recheck_at(asked.1 + FOREIGN_RECORD_RECHECK);
+            cx.index.memory_mut().logins.asked_zones.insert(zone, asked);
+        }
     }
 
     fn recheck_at(&mut self, moment: Moment) {
@@ -147,14 +172,15 @@ impl Unit for Logins {
             }
             _ => {
                 let failure = seen.failed(&outcome, &format!("write {APPLICATION_KIND} {key}"));
+                let host = login_host(&key.name);
                 for route in &routes {
                     match verb {
-                        Verb::Create => self.close(route, &key.name, &format!("kflare {}", failure.message)),
-                        _ => self.advise(
-                            route,
-                            &key.name,
-                            format!("the login stays as it is: {}", failure.message),
-                        ),
+                        Verb::Create if host == key.name.as_str() => {
+                            self.close(route, host, &format!("kflare {}", failure.message))
+                        }
+                        _ => {
+                            self.advise(route, host, format!("the login stays as it is: {}", failure.message))
+                        }
                     }
                 }
                 self.failure = Some(failure);

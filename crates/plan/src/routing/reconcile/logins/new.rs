@@ -24,6 +24,8 @@ pub(super) enum Obstacle {
     Pending,
     /// The cause and its fix.
     Refused(String),
+    /// Another tool's record must lead to the tunnel. The zone with this ID is to be listed, and may have shown that it does not.
+    ForeignRecord { zone: String, refusal: Option<String> },
 }
 
 /// The checks for the new logins of one reconcile.
@@ -137,7 +139,7 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         }
     }
 
-    /// Fails unless the host's DNS record is a route's. Otherwise the login would stand in front of somebody else's site.
+    /// Fails unless the host's DNS record leads to its route. Otherwise the login would stand in front of somebody else's site.
     fn ensure_record_is_of_route(
         &self,
         request: &LoginRequest,
@@ -146,8 +148,16 @@ impl<'a, 'c> NewLogins<'a, 'c> {
     ) -> Result<(), Obstacle> {
         let (index, host) = (&*self.cx.index, request.application.name.as_str());
         let zones = tunnel.account.as_ref().map(|account| index.zone_names(account)).unwrap_or_default();
-        let records = zone_of(host, &zones).and_then(|zone| index.memory().records.get(&zone.id));
-        if records.is_some_and(|records| records.is_of_route(host)) {
+        let zone = zone_of(host, &zones);
+        let records = zone.and_then(|zone| index.memory().records.get(&zone.id));
+        let since = index.since(&routed.exposed.route.key);
+        let listed = records
+            .filter(|records| records.foreign_targets.0 >= since)
+            .map(|records| &records.foreign_targets.1);
+        let leads_here = listed.and_then(|targets| targets.get(host)).zip(tunnel.tunnel.as_ref());
+        if records.is_some_and(|records| records.is_of_route(host))
+            || leads_here.is_some_and(|(target, own)| target.eq_ignore_ascii_case(&own.id))
+        {
             return Ok(());
         }
         let is_unread = index.is_preview()
@@ -155,17 +165,25 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         if is_unread && routed.exposed.wants_record(host) {
             return Ok(());
         }
-        let (hosts, since) = (BTreeSet::from([host.to_owned()]), index.since(&routed.exposed.route.key));
+        let hosts = BTreeSet::from([host.to_owned()]);
         let is_known = routed.exposed.standing == RouteState::Served
             && tunnel.rules.at >= Some(since)
             && index.has_records(tunnel, &hosts, since);
         if !is_known && routed.exposed.wants_record(host) {
             return Err(Obstacle::Pending);
         }
-        Err(Obstacle::Refused(format!(
-            "annotation {LOGIN} protects only a host whose DNS record kflare writes for a route; let the route have the \
+        let refusal = format!(
+            "annotation {LOGIN} protects only a host whose DNS record leads to the route's tunnel; let the route have the \
              record, or use annotation {ACCESS} with an {APPLICATION_KIND}"
-        )))
+        );
+        match zone {
+            Some(zone) if listed.is_none() || !routed.exposed.wants_record(host) => {
+                let has_failed = records.is_some_and(|records| records.failure.is_some());
+                let refusal = (listed.is_some() || has_failed).then_some(refusal);
+                Err(Obstacle::ForeignRecord { zone: zone.id.clone(), refusal })
+            }
+            _ => Err(Obstacle::Refused(refusal)),
+        }
     }
 
     /// Fails if another application has the whole host, as a destination or as `host/*`. That may have just been deleted in the

@@ -7,6 +7,7 @@ use kinds::hooks::domain_name::is_below;
 
 use super::{Answers, Batches, Flow, Placements, Planned, Records, UnitContext};
 use crate::dns::batches::HostRejection;
+use crate::dns::host::covering;
 use crate::dns::{HostOutcome, HostPlan};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
 use crate::routing::index::last_sync::LastRecordsSync;
@@ -64,6 +65,7 @@ impl Records {
             }
         }
         let news = self.store_conflicts(last, plans.iter().map(|plan| (plan, rejection(plan))), &placements);
+        last.foreign_targets = (self.view.at, self.foreign_targets(last));
         // No event signals that a conflicting record was deleted in the dashboard, so poll.
         let polls = has_unknown_tunnels
             || points_at_previous
@@ -96,6 +98,23 @@ impl Records {
             _ if polls => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
             _ => Ok(NextCheck::Drift),
         }
+    }
+
+    /// Returns the tunnel that gets the requests of each host without a record of its route. A wildcard serves a name that has none.
+    fn foreign_targets(&self, last: &LastRecordsSync) -> BTreeMap<String, String> {
+        let mut hosts = self.desired.hosts.keys().filter(|host| !last.is_of_route(host)).peekable();
+        if hosts.peek().is_none() {
+            return BTreeMap::new();
+        }
+        let mut by_name = BTreeMap::new();
+        for record in self.live.iter().flatten() {
+            let tunnel: &mut Option<String> = by_name.entry(record.name.as_str()).or_default();
+            if record.proxied {
+                *tunnel = record.tunnel();
+            }
+        }
+        let target = |host: &String| covering(host).find_map(|name| by_name.get(&*name))?.clone();
+        hosts.filter_map(|host| Some((host.clone(), target(host)?))).collect()
     }
 
     /// Stores the CNAMEs that still point at a previous default tunnel. Returns true if there are any.

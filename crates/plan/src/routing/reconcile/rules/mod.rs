@@ -100,6 +100,9 @@ impl Unit for Rules {
         let tunnel = (&self.source, &*self.tunnel.id, users);
         let owned = takeover::owned(tunnel, self.live_rules(), &self.view, seen, cx)?;
         if !std::mem::replace(&mut self.is_attributed, true) {
+            if self.last(cx.index).is_some_and(|last| last.at.is_none()) {
+                cx.index.note_earlier_logins(self.live_rules());
+            }
             self.compare_with_last(registry.as_ref().is_some_and(TunnelRegistry::is_shared), seen, cx);
             self.attribute(cx);
             self.await_lost_class(cx);

@@ -1,0 +1,100 @@
+//! Keeps the other spellings of a protected path, such as `/ADMIN` or `/admin;x`, from a public route above it.
+//!
+//! cloudflared matches a path as it is written, but many origins do not. So the public route gets one more rule for each protected
+//! path below it, with that path's token check.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::Index;
+use super::view::RoutingView;
+use crate::routing::model::{Exposure, Matching, Path, PathKind, RouteState, TokenCheck};
+
+/// The address of each protected path other than `/`, by host, with its check. A closed path has none.
+type Protected = BTreeMap<String, BTreeMap<String, Option<TokenCheck>>>;
+
+impl Index {
+    pub(super) fn check_other_spellings(&self, view: &mut RoutingView) {
+        let protected = self.protected_addresses(view);
+        if protected.is_empty() {
+            return;
+        }
+        let mut by_host = BTreeMap::<&str, Vec<(usize, &Exposure)>>::new();
+        for (position, routed) in view.exposed.iter().enumerate() {
+            for exposure in routed.exposed.served() {
+                if let Some((host, _)) = exposure.host.as_ref().and_then(|host| protected.get_key_value(host))
+                {
+                    by_host.entry(host).or_default().push((position, exposure));
+                }
+            }
+        }
+        let mut added = Vec::new();
+        for (host, paths) in &by_host {
+            for (address, check) in &protected[*host] {
+                let Some((position, public)) = public_above(address, paths) else { continue };
+                let path = Path::regex(address, Matching::AnySpelling);
+                let mut rule = Exposure {
+                    expression: path.expression(),
+                    path,
+                    former: Vec::new(),
+                    is_default: false,
+                    ..public.clone()
+                };
+                rule.protect(check.clone());
+                added.push((position, rule));
+            }
+        }
+        for (position, rule) in added {
+            Arc::make_mut(&mut view.exposed[position].exposed).put(rule);
+        }
+    }
+
+    fn protected_addresses(&self, view: &RoutingView) -> Protected {
+        let mut all = Protected::new();
+        // `closed_paths` has wider rules for a published class, and a published Gateway has one login for a host.
+        let routes = view.exposed.iter().map(|routed| &routed.exposed).filter(|route| {
+            route.access.is_some()
+                && route.standing != RouteState::Going
+                && !route.is_paused()
+                && !route.is_published
+                && route.mark_rules.is_none()
+        });
+        for exposure in routes.flat_map(|route| route.named()).filter(|path| path.is_protected) {
+            if let (Some(host), Some(address)) = (&exposure.host, exposure.path.address())
+                && !address.is_empty()
+            {
+                let check = exposure.origin.access.as_deref().cloned();
+                all.entry(host.clone()).or_default().entry(address.to_ascii_lowercase()).or_insert(check);
+            }
+        }
+        for (key, paths) in &view.login_paths {
+            let login = self.topology().applications.as_ref().and_then(|all| all.get(key));
+            for address in paths.kept.keys().filter(|address| !address.is_empty()) {
+                let check = login.and_then(|login| login.check.clone().ok());
+                all.entry(key.name.to_string()).or_default().insert(address.to_ascii_lowercase(), check);
+            }
+        }
+        all
+    }
+}
+
+/// Returns the path that would get the other spellings of an address, with the position of its route, if that path is public.
+fn public_above<'v>(address: &str, paths: &[(usize, &'v Exposure)]) -> Option<(usize, &'v Exposure)> {
+    let below = Path::new(PathKind::Prefix, address);
+    let is_above = |exposure: &Exposure| match exposure.path.address() {
+        Some(own) if own.eq_ignore_ascii_case(address) => {
+            !exposure.is_protected && exposure.path.kind != PathKind::Exact
+        }
+        Some(_) => {
+            Path { text: exposure.path.text.to_ascii_lowercase(), ..exposure.path.clone() }.may_cover(&below)
+        }
+        None => !exposure.is_protected && exposure.path.may_cover(&below),
+    };
+    let above = paths.iter().filter(|(_, exposure)| is_above(exposure));
+    let nearest = above.max_by_key(|(_, exposure)| {
+        (exposure.path.address().map_or(0, str::len), !exposure.is_default, !exposure.is_protected)
+    })?;
+    // Two routes for one address are a conflict, which the rules settle by themselves.
+    let is_same = nearest.1.path.address().is_some_and(|own| own.len() == address.len());
+    (!nearest.1.is_protected && !is_same).then_some(*nearest)
+}
