@@ -13519,7 +13519,6 @@ spec:
                 - name
                 type: object
               cachingDisabled:
-                default: false
                 description: Sends every query to the database.
                 type: boolean
               database:
@@ -13619,7 +13618,8 @@ spec:
               rule: '[has(self.port), has(self.accessClientID), has(self.serviceID)].filter(it,
                 it).size() <= 1'
             - message: 'cachingDisabled: nothing is cached; remove maxAge and staleWhileRevalidate'
-              rule: '!self.cachingDisabled || !(has(self.maxAge) || has(self.staleWhileRevalidate))'
+              rule: '!has(self.cachingDisabled) || !self.cachingDisabled || !(has(self.maxAge)
+                || has(self.staleWhileRevalidate))'
           status:
             default:
               observedGeneration: -1
@@ -14272,9 +14272,8 @@ spec:
                     as shop.example.com'
                   rule: self.matches("^[A-Za-z0-9_.-]+$")
               interval:
-                default: 60
                 description: Seconds between probes. Less than 60 needs a Business
-                  plan or a dearer subscription.
+                  plan or a dearer subscription. A new monitor has 60.
                 format: int32
                 maximum: 3600
                 minimum: 10
@@ -14681,8 +14680,8 @@ spec:
                           a scheme'
                         rule: self.matches("^[A-Za-z0-9_.:-]+$")
                     enabled:
-                      default: true
-                      description: Whether it gets requests and probes.
+                      description: Whether it gets requests and probes. A new origin
+                        does.
                       type: boolean
                     host:
                       description: The `Host` header for this origin. It replaces
@@ -14724,9 +14723,8 @@ spec:
                       - name
                       type: object
                     weight:
-                      default: 1
                       description: Its share of the pool's requests, relative to the
-                        others.
+                        others. A new origin has 1.
                       maximum: 1
                       minimum: 0
                       type: number
@@ -15004,9 +15002,9 @@ spec:
                     such as shop.example.com'
                   rule: self.matches("^(\\*|[^\\s/:?#@*.]+)\\.[^\\s/:?#@*]+$")
               proxied:
-                default: true
                 description: Whether requests pass through Cloudflare. A tunnel and
-                  a login need that.
+                  a login need that. Defaults to true, but a load balancer that is
+                  not proxied is adopted only if the field is set.
                 type: boolean
               sessionAffinity:
                 description: Keeps a visitor with one origin. For `header`, choose
@@ -15094,7 +15092,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: 'ttl: a proxied load balancer has none; remove it'
-              rule: '!has(self.ttl) || !self.proxied'
+              rule: '!has(self.ttl) || has(self.proxied) && !self.proxied'
           status:
             default:
               observedGeneration: -1
@@ -17209,8 +17207,9 @@ spec:
                 type: string
               secretRef:
                 description: The value of the header `cf-webhook-auth`, from a Secret.
-                  Removing the field clears the value. An update may also remove a
-                  value that kflare has not set.
+                  Only a new webhook gets it, so kflare refuses to change, add or
+                  remove it later. Cloudflare never returns it, so an adopted webhook
+                  is assumed to have it.
                 properties:
                   key:
                     description: Key in the Secret.
@@ -17269,8 +17268,7 @@ spec:
               appliedSecrets:
                 additionalProperties:
                   type: string
-                description: A hash of each secret that Cloudflare has, keyed with
-                  its Secret's UID.
+                description: Hashes of the URL and the secret that Cloudflare has.
                 type: object
               cloudflareMetadata:
                 description: The webhook as last seen in Cloudflare.
@@ -19146,8 +19144,7 @@ spec:
                   it is on.
                 type: boolean
               storageClass:
-                default: Standard
-                description: The storage class of new objects.
+                description: The storage class of new objects. A new bucket has `Standard`.
                 enum:
                 - Standard
                 - InfrequentAccess
@@ -21714,9 +21711,9 @@ spec:
                   a verification. Needs an Enterprise plan.
                 type: boolean
               mode:
-                default: managed
                 description: '`managed` may ask the visitor to tick a box, `non-interactive`
-                  only shows progress, and `invisible` shows nothing.'
+                  only shows progress, and `invisible` shows nothing. A new widget
+                  has `managed`.'
                 enum:
                 - managed
                 - non-interactive
@@ -23993,11 +23990,12 @@ spec:
                 - partners_enterprise
                 type: string
               type:
-                default: full
                 description: DNS setup of the zone. With `full`, Cloudflare serves
                   the domain's DNS. With `partial`, another provider serves it and
                   points individual hosts to Cloudflare with CNAME records. With `secondary`,
                   Cloudflare transfers the records from your primary name server.
+                  If unset, a new zone gets `full`, and an existing one keeps its
+                  setup.
                 enum:
                 - full
                 - partial

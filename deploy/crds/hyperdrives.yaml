@@ -94,7 +94,6 @@ spec:
                 - name
                 type: object
               cachingDisabled:
-                default: false
                 description: Sends every query to the database.
                 type: boolean
               database:
@@ -188,7 +187,7 @@ spec:
             - message: "port: a tunnel or a service has its own; set at most one of port, accessClientID and serviceID"
               rule: "[has(self.port), has(self.accessClientID), has(self.serviceID)].filter(it, it).size() <= 1"
             - message: "cachingDisabled: nothing is cached; remove maxAge and staleWhileRevalidate"
-              rule: "!self.cachingDisabled || !(has(self.maxAge) || has(self.staleWhileRevalidate))"
+              rule: "!has(self.cachingDisabled) || !self.cachingDisabled || !(has(self.maxAge) || has(self.staleWhileRevalidate))"
           status:
             default:
               observedGeneration: -1

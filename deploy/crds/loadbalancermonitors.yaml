@@ -112,8 +112,7 @@ spec:
                 - message: "host: must be a hostname without a scheme or path, such as shop.example.com"
                   rule: self.matches("^[A-Za-z0-9_.-]+$")
               interval:
-                default: 60
-                description: Seconds between probes. Less than 60 needs a Business plan or a dearer subscription.
+                description: Seconds between probes. Less than 60 needs a Business plan or a dearer subscription. A new monitor has 60.
                 format: int32
                 maximum: 3600
                 minimum: 10

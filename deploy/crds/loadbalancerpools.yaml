@@ -219,8 +219,7 @@ spec:
                       - message: "address: must be an IP address or a hostname, without a scheme"
                         rule: self.matches("^[A-Za-z0-9_.:-]+$")
                     enabled:
-                      default: true
-                      description: Whether it gets requests and probes.
+                      description: Whether it gets requests and probes. A new origin does.
                       type: boolean
                     host:
                       description: The `Host` header for this origin. It replaces that of the visitor and the monitor, so the pool can serve only this host through a tunnel.
@@ -258,8 +257,7 @@ spec:
                       - name
                       type: object
                     weight:
-                      default: 1
-                      description: Its share of the pool's requests, relative to the others.
+                      description: Its share of the pool's requests, relative to the others. A new origin has 1.
                       maximum: 1
                       minimum: 0
                       type: number

@@ -136,8 +136,7 @@ spec:
                 - message: "name: must be a full hostname without a scheme or path, such as shop.example.com"
                   rule: self.matches("^(\\*|[^\\s/:?#@*.]+)\\.[^\\s/:?#@*]+$")
               proxied:
-                default: true
-                description: Whether requests pass through Cloudflare. A tunnel and a login need that.
+                description: Whether requests pass through Cloudflare. A tunnel and a login need that. Defaults to true, but a load balancer that is not proxied is adopted only if the field is set.
                 type: boolean
               sessionAffinity:
                 description: Keeps a visitor with one origin. For `header`, choose the headers in the dashboard.
@@ -206,7 +205,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: "ttl: a proxied load balancer has none; remove it"
-              rule: "!has(self.ttl) || !self.proxied"
+              rule: "!has(self.ttl) || has(self.proxied) && !self.proxied"
           status:
             default:
               observedGeneration: -1

@@ -74,7 +74,7 @@ spec:
                 minLength: 1
                 type: string
               secretRef:
-                description: The value of the header `cf-webhook-auth`, from a Secret. Removing the field clears the value. An update may also remove a value that kflare has not set.
+                description: The value of the header `cf-webhook-auth`, from a Secret. Only a new webhook gets it, so kflare refuses to change, add or remove it later. Cloudflare never returns it, so an adopted webhook is assumed to have it.
                 properties:
                   key:
                     description: Key in the Secret.
@@ -129,7 +129,7 @@ spec:
               appliedSecrets:
                 additionalProperties:
                   type: string
-                description: A hash of each secret that Cloudflare has, keyed with its Secret's UID.
+                description: Hashes of the URL and the secret that Cloudflare has.
                 type: object
               cloudflareMetadata:
                 description: The webhook as last seen in Cloudflare.

@@ -311,8 +311,7 @@ spec:
                 description: Whether anyone can read the bucket's objects at its `r2.dev` address, where no Access application or WAF rule applies. If this has never been set, kflare leaves the address alone, and warns while it is on.
                 type: boolean
               storageClass:
-                default: Standard
-                description: The storage class of new objects.
+                description: The storage class of new objects. A new bucket has `Standard`.
                 enum:
                 - Standard
                 - InfrequentAccess

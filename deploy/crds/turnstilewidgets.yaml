@@ -113,8 +113,7 @@ spec:
                 description: Adds a short-lived ID of the visitor to the result of a verification. Needs an Enterprise plan.
                 type: boolean
               mode:
-                default: managed
-                description: "`managed` may ask the visitor to tick a box, `non-interactive` only shows progress, and `invisible` shows nothing."
+                description: "`managed` may ask the visitor to tick a box, `non-interactive` only shows progress, and `invisible` shows nothing. A new widget has `managed`."
                 enum:
                 - managed
                 - non-interactive

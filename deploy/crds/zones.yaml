@@ -195,8 +195,7 @@ spec:
                 - partners_enterprise
                 type: string
               type:
-                default: full
-                description: DNS setup of the zone. With `full`, Cloudflare serves the domain's DNS. With `partial`, another provider serves it and points individual hosts to Cloudflare with CNAME records. With `secondary`, Cloudflare transfers the records from your primary name server.
+                description: DNS setup of the zone. With `full`, Cloudflare serves the domain's DNS. With `partial`, another provider serves it and points individual hosts to Cloudflare with CNAME records. With `secondary`, Cloudflare transfers the records from your primary name server. If unset, a new zone gets `full`, and an existing one keeps its setup.
                 enum:
                 - full
                 - partial

@@ -11,4 +11,3 @@ spec:
   domains:
   - localhost
   - example.com
-  mode: managed

@@ -26,7 +26,7 @@ spec: {title: cache, accountRef: {name: main}}
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata: {name: media, namespace: default}
-spec: {name: media, accountRef: {name: main}}
+spec: {name: media, accountRef: {name: main}, storageClass: Standard}
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: D1Database

@@ -22,8 +22,8 @@ reasons! {
     /// the spec, or manage the resource to apply it. Also an Event on an observed Ingress.
     DriftDetected => Look,
     /// The resource is being deleted, and its object waits for `--rename-grace-period` in case a resource with another
-    /// name takes it over. A rule waits for an identical one that is being created, a bucket for its successor's `lifecycle`,
-    /// and a DNSRecord for the record that replaces its own.
+    /// name takes it over. A rule waits for an identical one that is being created, and a DNSRecord
+    /// for the record that replaces its own.
     AwaitingSuccessor => Wait,
     /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
     HandedOff => None,
@@ -221,6 +221,9 @@ reasons! {
     ScriptKeyMissing => Wait,
     /// The Secret of a binding does not exist. Create it in the resource's namespace.
     BindingSecretNotFound => Wait,
+    /// The spec selects the key of a Secret that holds the API token of a CloudflareAccount, or of kflare's flags. kflare sends
+    /// such a token only as its own credential. Select another key, such as that of an [APIToken](../api-tokens.md).
+    BindingSecretNotAllowed => Wait,
     /// The Secret of a binding lacks the key in `secretKeyRef`. Add the key or correct the spec.
     BindingSecretKeyMissing => Wait,
     /// The resource references an object in a different Cloudflare account, such as a Tunnel outside its Zone's

@@ -111,7 +111,7 @@ fn predict_write(act: &Act, patch: &Patch, snapshot: &Snapshot) -> Outcome {
             let kept = member.kept.get(&patch.key).and_then(|kept| kept.found()).map(|kept| &kept.secret);
             kept.or_else(|| member.secrets.get(&patch.key)?.secret.found())
         }
-        Target::Route(_) | Target::RouteStatus(_) | Target::Lease => None,
+        Target::KindStatus(_) | Target::Route(_) | Target::RouteStatus(_) | Target::Lease => None,
     });
     let Some(base) = base else { return Outcome::Gone };
     match patched(base, &patch.body) {

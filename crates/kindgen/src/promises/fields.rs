@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Checklist;
+use super::manifests::Manifest;
 use super::scene::{Scene, field_scene};
 use super::values::{name_of, removable_fields, selects};
 use crate::table::{Field, Lifecycle, Table, Unset, Update};
@@ -17,6 +18,34 @@ pub(super) fn unset(list: &mut Checklist<'_>) {
             scene.fill(include_str!("unset.in"), &words)
         };
         list.add(&name_of(&path), field_scene(list, &path).map(fill));
+    }
+}
+
+pub(super) fn rename_unset(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    // The other kinds hand nothing over, so the new resource writes its whole object.
+    if table.lifecycle != Lifecycle::Managed || table.identity.label.is_none() {
+        return;
+    }
+    for path in removable_fields(table) {
+        let name = name_of(&path);
+        // Another key names another object.
+        if stays(table, &path)
+            || table.identity.key.contains(&name)
+            || super::exemption(table, "unset", &name).is_some()
+        {
+            continue;
+        }
+        let fill = |(scene, without): (Scene<'_>, Value)| {
+            let new = Manifest::new(list.project, list.kind, "renamed", &without);
+            let words = [
+                ("apply without", scene.with_spec(&without).apply()),
+                ("apply new", new.apply()),
+                ("new", new.name()),
+            ];
+            scene.fill(include_str!("rename_unset.in"), &words)
+        };
+        list.add(&name, field_scene(list, &path).map(fill));
     }
 }
 
@@ -37,9 +66,6 @@ pub(super) fn keep(list: &mut Checklist<'_>) {
         return;
     }
     for path in removable_fields(table) {
-        if path.last().is_some_and(|field| field.default.is_some()) {
-            continue;
-        }
         let name = name_of(&path);
         let is_blocked = table.promises.blocks_adoption.contains(&name);
         let end = if is_blocked { include_str!("keep_blocked.in") } else { include_str!("keep_edited.in") };

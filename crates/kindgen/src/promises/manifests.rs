@@ -136,6 +136,11 @@ impl<'p> Prerequisites<'p> {
 
 /// Returns the names that a spec has at the path of a reference, such as `bindings[].queueRef`.
 pub(super) fn names_at<'s>(spec: &'s Value, path: &str) -> Vec<&'s str> {
+    values_at(spec, path).iter().filter_map(|it| it["name"].as_str()).collect()
+}
+
+/// Returns the values that a spec has at such a path.
+pub(super) fn values_at<'s>(spec: &'s Value, path: &str) -> Vec<&'s Value> {
     let mut places = vec![spec];
     for part in path.split('.') {
         places = match part.strip_suffix("[]") {
@@ -143,5 +148,5 @@ pub(super) fn names_at<'s>(spec: &'s Value, path: &str) -> Vec<&'s str> {
             None => places.iter().map(|it| &it[part]).collect(),
         };
     }
-    places.iter().filter_map(|it| it["name"].as_str()).collect()
+    places
 }

@@ -4,7 +4,7 @@
 //!
 //! | Module | Job |
 //! |---|---|
-//! | `stock`, `checks`, `fields`, `permissions` | Fill the templates, one function for each promise |
+//! | `stock`, `checks`, `fields`, `secrets`, `permissions` | Fill the templates, one function for each promise |
 //! | `scene` | Holds the resource of a check |
 //! | `manifests` | Finds the manifests that a sample needs |
 //! | `values` | Gives each optional field a spec with it and one without it |
@@ -14,6 +14,7 @@ mod fields;
 mod manifests;
 mod permissions;
 mod scene;
+mod secrets;
 pub(crate) mod stock;
 mod values;
 
@@ -31,7 +32,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 19] = [
+pub const PROMISES: [Promise; 22] = [
     Promise {
         name: "lifecycle",
         rule: "An object is created once, updated, repaired unless it is paused, and deleted, and causes no write while it is in sync",
@@ -89,9 +90,24 @@ pub const PROMISES: [Promise; 19] = [
         derive: fields::unset,
     },
     Promise {
+        name: "rename-unset",
+        rule: "A field that the spec drops is removed, also in the commit that renames the resource",
+        derive: fields::rename_unset,
+    },
+    Promise {
         name: "keep",
-        rule: "A field that the spec has never set keeps its value, through an adoption and an update",
+        rule: "A field that the spec has never set keeps its value, through an adoption and an update, even if it has a default",
         derive: fields::keep,
+    },
+    Promise {
+        name: "new-value",
+        rule: "Ready means that Cloudflare has the value. If only a create can set it, a change is refused",
+        derive: secrets::new_value,
+    },
+    Promise {
+        name: "token",
+        rule: "The key of a Secret that an account names as its token is never sent",
+        derive: secrets::token,
     },
     Promise {
         name: "permissions",

@@ -136,7 +136,7 @@ fn secret_note(table: &Table, path: &str) -> Option<&'static str> {
         input.wire.is_some() || table.routes.upload.is_some() && input.kind == Source::Secret
     };
     let input = table.inputs.iter().filter(is_sent).find(|input| input.field == path)?;
-    (!input.returned && input.proves.is_none()).then_some(
+    (!input.returned && input.proves.is_none() && input.fixed.is_none()).then_some(
         " Cloudflare never returns this value, so kflare notices neither drift nor a write that was ignored.",
     )
 }
@@ -386,6 +386,9 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     names.extend(shared.credentials.iter().map(String::as_str));
     names.extend(kind.table.identity.conflict.as_deref());
     names.extend(kind.table.inputs.iter().flat_map(|input| [&*input.not_found, &*input.key_missing]));
+    if kind.table.inputs.iter().any(|input| input.kind == Source::Secret) {
+        names.push("BindingSecretNotAllowed");
+    }
     names.extend(kind.table.errors.iter().map(|rule| rule.reason.as_str()));
     let operations = kind.table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref());
     names.extend(operations.map(|operation| operation.reason.as_str()));

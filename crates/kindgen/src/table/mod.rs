@@ -327,9 +327,6 @@ pub struct Input {
     pub returned: bool,
     /// The advice if Cloudflare keeps the value of an existing object.
     pub fixed: Option<String>,
-    /// Whether an empty text is sent once the spec no longer selects a value.
-    #[serde(default)]
-    pub clears: bool,
     /// The input that this one is a proof for.
     pub proves: Option<String>,
     /// The reason while the object does not exist.

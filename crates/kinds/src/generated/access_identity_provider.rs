@@ -39,7 +39,6 @@ pub(crate) static KIND: Kind = Kind {
         required_with: Some("/config/client_id"),
         returned: false,
         fixed: None,
-        clears: false,
         proves: None,
         not_found: Reason::ClientSecretNotFound,
         key_missing: Reason::ClientSecretKeyMissing,

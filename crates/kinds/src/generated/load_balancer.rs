@@ -236,8 +236,8 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "proxied",
             wire: "/proxied",
-            unset: WhenUnset::Default("true"),
-            initial: None,
+            unset: WhenUnset::Required,
+            initial: Some("true"),
             immutable: false,
             own_call: None,
             sent: Sent::Always,

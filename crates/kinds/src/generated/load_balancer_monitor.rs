@@ -330,7 +330,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "interval",
             wire: "/interval",
-            unset: WhenUnset::Default("60"),
+            unset: WhenUnset::Unmanaged { clear: "60" },
             initial: None,
             immutable: false,
             own_call: None,

@@ -186,7 +186,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "storageClass",
             wire: "/storage_class",
-            unset: WhenUnset::Default("\"Standard\""),
+            unset: WhenUnset::Unmanaged { clear: "\"Standard\"" },
             initial: None,
             immutable: false,
             own_call: None,

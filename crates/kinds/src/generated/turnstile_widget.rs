@@ -139,12 +139,12 @@ pub(crate) static KIND: Kind = Kind {
             write_only: false,
             outcome: None,
             listed: true,
-            form: Form::Set { keep_order: false },
+            form: Form::Verbatim,
         },
         Field {
             name: "mode",
             wire: "/mode",
-            unset: WhenUnset::Default("\"managed\""),
+            unset: WhenUnset::Unmanaged { clear: "\"managed\"" },
             initial: None,
             immutable: false,
             own_call: None,
@@ -258,5 +258,5 @@ pub(crate) static KIND: Kind = Kind {
     overrides_records: false,
     balancing: None,
     has_health: false,
-    hooks: crate::hooks::derived::derived_hooks!(KIND),
+    hooks: crate::hooks::turnstile_widget::HOOKS,
 };

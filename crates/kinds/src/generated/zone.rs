@@ -153,7 +153,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "type",
             wire: "/type",
-            unset: WhenUnset::Default("\"full\""),
+            unset: WhenUnset::Kept,
             initial: None,
             immutable: false,
             own_call: None,

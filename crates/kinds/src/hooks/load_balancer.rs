@@ -14,6 +14,7 @@ use crate::table::{Hooks, Parents, SpecError, invalid};
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical, export }
+    checks { unsafe_to_adopt }
     exposure {
         waits: |wanted, live, other| awaited_login(public_host(wanted), public_host(live), other),
         stays_public: |spec| (spec["enabled"] != false).then(|| format!("{} is still served and billed", text(spec, "name"))),
@@ -40,9 +41,19 @@ fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
     }
     let mut body = nested::body(&KIND, spec, parents)?;
     body["name"] = name.into();
+    body["proxied"] = json!(spec["proxied"] != false);
     body["default_pools"] = items(&body, "default_pools").iter().map(|pool| pool["id"].clone()).collect();
     body["fallback_pool"] = body["fallback_pool"]["id"].clone();
     Ok(body)
+}
+
+/// An unset `proxied` means true, which would cut off every protocol but HTTP.
+fn unsafe_to_adopt(spec: &Value, wire: &Value) -> Option<String> {
+    (wire["proxied"] != true && spec["proxied"].is_null()).then(|| {
+        "the existing load balancer is not proxied, and adopting it without spec.proxied would turn the proxy on; set \
+         spec.proxied to false to leave it off, or to true to turn it on"
+            .to_owned()
+    })
 }
 
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {

@@ -100,6 +100,12 @@ fn complete_origins(body: &mut Value, pool: &Value) {
         if origin.get("address").is_some_and(|address| address == "") {
             origin.insert("address".to_owned(), live["address"].clone());
         }
+        // A weight that is only kept goes back as Cloudflare wrote it, and not as the float of the canonical form.
+        if let Some(weight) = origin.get_mut("weight")
+            && weight.as_f64() == live["weight"].as_f64()
+        {
+            weight.clone_from(&live["weight"]);
+        }
         if let Value::Object(others) = without(live, &KNOWN) {
             origin.extend(others);
         }
@@ -128,7 +134,7 @@ fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>
             "host": origin["header"]["Host"][0],
             "port": origin["port"],
             "weight": origin.get("weight").filter(|weight| **weight != 1.0),
-            "enabled": origin["enabled"],
+            "enabled": origin.get("enabled").filter(|enabled| **enabled != true),
         }))
     };
     exported.spec["origins"] = items(&exported.spec, "origins").iter().map(origin).collect();

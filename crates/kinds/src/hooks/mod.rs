@@ -50,6 +50,7 @@ pub mod tunnel;
 pub mod tunnel_configuration;
 pub(crate) mod tunnel_hostname_route;
 pub(crate) mod tunnel_route;
+pub(crate) mod turnstile_widget;
 pub(crate) mod virtual_network;
 pub mod worker_custom_domain;
 pub mod worker_route;

@@ -25,7 +25,7 @@ fn bills(spec: &Value, change: Change<'_>) -> Option<String> {
     change.is_none_or(|(field, ..)| field == "plan").then(|| format!("the plan {plan} has a monthly fee"))
 }
 
-/// Cloudflare's default zone type.
+/// The type of a new zone whose spec names none.
 const TYPE_DEFAULT: &str = "full";
 
 // The body includes the plan only if the spec sets one, at the path where Cloudflare's zone object has it.
@@ -53,7 +53,11 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
 /// The plan is left out. With it in the spec, kflare would buy it again after a downgrade in the dashboard.
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let zone = export.canonical(wire);
-    Ok(Some(json!({ "name": zone["name"], "type": zone["type"] }).into()))
+    let mut spec = json!({ "name": zone["name"] });
+    if zone["type"] != TYPE_DEFAULT {
+        spec["type"] = zone["type"].clone();
+    }
+    Ok(Some(spec.into()))
 }
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {

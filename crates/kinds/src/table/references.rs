@@ -173,11 +173,9 @@ pub struct Input {
     pub required_with: Option<&'static str>,
     /// Whether a read returns the value. The client replaces it with its digest, which is compared.
     pub returned: bool,
-    /// Set if Cloudflare may keep the value of an existing object. A returned value then counts only if it is the sent one,
-    /// or that without its key. The text is the advice.
+    /// Set if Cloudflare keeps the value of an existing object, so that a change is refused. A returned value then counts only
+    /// if it is the sent one, or that without its key. The text is the advice.
     pub fixed: Option<&'static str>,
-    /// Whether an empty text is sent once the spec no longer selects a value.
-    pub clears: bool,
     /// The input that this one is a proof for. Both are sent only while that one is new or has changed.
     pub proves: Option<&'static str>,
     /// The reason reported while the object does not exist.
@@ -187,6 +185,18 @@ pub struct Input {
 }
 
 impl Input {
+    /// Whether only a create sends the value, and no read returns it.
+    #[must_use]
+    pub const fn is_create_only(&self) -> bool {
+        self.fixed.is_some() && !self.returned
+    }
+
+    /// The reasons that a resource reports while it cannot use the value.
+    #[must_use]
+    pub const fn reasons(&self) -> [Reason; 3] {
+        [self.not_found, self.key_missing, Reason::BindingSecretNotAllowed]
+    }
+
     /// Returns each place where the spec sets this field, with the object that it names.
     pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
         let namespace = &resource.metadata.namespace;

@@ -35,6 +35,7 @@ use cf_api::error::TransportFailure;
 use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
+use plan::model::act::Target;
 use plan::model::snapshot::{Credential, Member, Snapshot};
 use plan::{
     Act, Decision, Hold, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey,
@@ -367,7 +368,7 @@ pub(crate) fn expected(base: &Resource, act: &Act) -> Option<u64> {
 /// Registers a patch with the caches before it is sent, because its watch event may arrive before the response.
 pub(crate) fn expect_watch_event(context: &Context, act: &Act, expected: Option<u64>) {
     if let Request::Kubernetes(patch) = &act.request
-        && let plan::model::act::Target::Kind(kind) = patch.target
+        && let Target::Kind(kind) = patch.target
     {
         context.shared.writes(&MemberId { kind, key: patch.key.clone() }, expected);
     }
@@ -379,12 +380,12 @@ pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Op
     let Request::Kubernetes(patch) = &act.request else { return };
     match (patch.target, outcome) {
         _ if patch.verb == plan::model::act::Verb::DryRunCreate => {}
-        (plan::model::act::Target::Kind(name), Outcome::Done(Reply::Kubernetes(object))) => {
+        (Target::Kind(name) | Target::KindStatus(name), Outcome::Done(Reply::Kubernetes(object))) => {
             if let Some(kind) = kinds::kind(name) {
                 context.shared.wrote(kind, object, expected);
             }
         }
-        (plan::model::act::Target::Secret, Outcome::Done(Reply::Kubernetes(object))) => {
+        (Target::Secret, Outcome::Done(Reply::Kubernetes(object))) => {
             context.credentials.forget(&patch.key);
             context.shared.lock().wrote_secret(&patch.key, &object.metadata.resource_version);
             if patch.value.is_some() {

@@ -229,6 +229,10 @@ impl Sender {
                 }
                 self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
             }
+            Target::KindStatus(name) => {
+                let kind = kinds::kind(name).ok_or(WriteError::NotSent(TransportFailure::Malformed))?;
+                self.patch_status(kind, &patch.key, &patch.body).await
+            }
             Target::Secret => self.changed_metadata::<v1::Secret>(patch, &whole).await,
             Target::Lease if patch.verb == Verb::Patch => self.patch_lease(patch).await,
             Target::Lease => self.changed_metadata::<coordination::v1::Lease>(patch, &whole).await,

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
+use cf_api::token::Secret;
 use kinds::Key;
 use kinds::names::routing::{
     APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND, SETTINGS_KIND,
@@ -10,7 +11,7 @@ use kinds::names::routing::{
 use plan::dns::host::covers;
 use plan::routing::index::Index;
 use plan::routing::index::dependents::Dependent;
-use plan::routing::model::{Wakes, account_kind, zone_kind};
+use plan::routing::model::{DefaultTunnelAccess, Wakes, account_kind, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
 use plan::routing::source::unit_of;
 use plan::{Lookup, MemberId, UnitKey};
@@ -102,6 +103,14 @@ impl State {
             });
         } else if changed.kind == account_kind() {
             self.survey();
+        }
+    }
+
+    /// Returns the account ID and the token that were given as flags.
+    pub(crate) fn flag_credentials(&self) -> Option<(&String, &Secret)> {
+        match &self.routing.as_ref()?.settings().config.flags.as_ref()?.access {
+            DefaultTunnelAccess::Given { account, token } => Some((account, token)),
+            DefaultTunnelAccess::Account(_) | DefaultTunnelAccess::Unsaid => None,
         }
     }
 

@@ -182,6 +182,8 @@ pub const GENERATED: &str = "(generated)";
 pub enum Target {
     /// A kflare custom resource, identified by its kind name.
     Kind(&'static str),
+    /// The status of such a resource.
+    KindStatus(&'static str),
     /// A core/v1 Secret. For a Secret that a user provides, kflare changes only the metadata.
     Secret,
     /// An object of this kind that declares hosts, such as an Ingress.
@@ -197,7 +199,7 @@ impl Target {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Kind(kind) | Self::Route(kind) | Self::RouteStatus(kind) => kind,
+            Self::Kind(kind) | Self::KindStatus(kind) | Self::Route(kind) | Self::RouteStatus(kind) => kind,
             Self::Secret => "Secret",
             Self::Lease => "Lease",
         }
@@ -213,7 +215,7 @@ pub enum Write {
     Claim,
     /// Notes that an observed resource has found the object with this ID. Without an ID, only adds the finalizer.
     Observe(Option<String>),
-    /// Gives the object to the resource's successor, by writing the successor's ID label.
+    /// Gives the object to the resource's successor, by writing the successor's status or ID label.
     HandOver,
     /// Adds the Namespace to the owners of the Secret with the object's token, or gives that Secret to a successor.
     SetSecretOwners,

@@ -180,7 +180,7 @@ fn waits_for_dependents(reference: &Reference, resource: &Resource) -> bool {
 fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
     let Some(kind) = kinds::kind(reference.kind).filter(|_| !resource.is_deleting()) else { return false };
     let inputs = kind.inputs.iter().filter(|input| input.wire.is_some());
-    let mut reasons = inputs.flat_map(|input| [input.not_found, input.key_missing]).chain(
+    let mut reasons = inputs.flat_map(kinds::table::Input::reasons).chain(
         kind.once().and(kind.issued).into_iter().flat_map(|row| {
             [row.conflict, Reason::TokenDisabled, Reason::Standby, Reason::SecretNamespaceNotAllowed]
         }),

@@ -162,6 +162,8 @@ pub(crate) struct DeleteProgress {
     pub(crate) hidden: Option<Hold>,
     /// The member's object now belongs to its successor.
     pub(crate) handed_over: bool,
+    /// Whether the successor's status has what this member has written to the object.
+    pub(crate) passed_on: bool,
     /// Why the object stays, once the Lease remembers it.
     pub(crate) kept: Option<super::kept_objects::Cause>,
     /// Says what the deletion guards could not check before a write of this reconcile.

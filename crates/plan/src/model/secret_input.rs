@@ -6,6 +6,7 @@ use std::time::Duration;
 use cf_api::request::{Form, Request};
 use jiff::Timestamp;
 use kinds::Reason;
+use kinds::hash::short_hash;
 use kinds::json::put;
 use kinds::secret_input::{SecretValue, digest};
 use kinds::table::Input;
@@ -21,6 +22,9 @@ use crate::model::{inputs, policy};
 
 /// The status field with the hash of each secret that Cloudflare has, by its place in the body.
 pub(super) const APPLIED: &str = "appliedSecrets";
+
+/// The entry of that field for all the secrets that only a create can set.
+const FIXED: &str = "fixed";
 
 /// Ends the hash of a secret that Cloudflare returns exactly as it was sent.
 const VERBATIM: &str = "=";
@@ -50,20 +54,9 @@ fn to_send(member: &Member, diffs: &[FieldDiff]) -> Result<Vec<SecretValue>, Hol
     let has_proof = |field| member.kind.inputs.iter().any(|other| other.proves == Some(field));
     select(member, |input| match input.proves {
         Some(proven) => is_new(proven),
+        None if input.is_create_only() => diffs.is_empty(),
         None => !has_proof(input.field) || is_new(input.field),
     })
-}
-
-/// Returns the secrets that kflare has sent and that the spec no longer selects, each with its place in the body.
-fn dropped(member: &Member) -> impl Iterator<Item = (&'static Input, &'static str)> {
-    let is_pending = !member.progress.secret.inputs_sent && !policy::is_observed(member);
-    let unset =
-        member.kind.inputs.iter().filter(move |input| {
-            input.clears && is_pending && input.targets(&member.object).next().is_none()
-        });
-    unset
-        .filter_map(|input| Some((input, input.wire?)))
-        .filter(|(_, wire)| member.object.status[APPLIED][wire].is_string())
 }
 
 /// Returns the digest that Cloudflare's object has in place of a secret that it returns.
@@ -163,12 +156,54 @@ fn may_be_overwritten(member: &Member, receipt: &str) -> bool {
 /// Returns a difference for each secret that Cloudflare may not have.
 pub(crate) fn differences(member: &Member) -> impl Iterator<Item = FieldDiff> {
     // A deletion that waits is checked every minute, and would send a value that Cloudflare ignores each time.
-    let is_futile = |secret: &SecretValue| secret.input.fixed.is_some() && member.object.is_deleting();
+    let is_futile = |secret: &SecretValue| {
+        secret.input.fixed.is_some() && (member.object.is_deleting() || has_changed_fixed(member))
+    };
     let all = values(member).into_iter().flatten();
-    let changed = all.filter(move |secret| receipt(member, secret).is_none() && !is_futile(secret));
-    let changed = changed.map(|secret| (secret.input.field, "(from its Secret)".into()));
-    let all = changed.chain(dropped(member).map(|(input, _)| (input.field, Value::Null)));
-    all.map(|(field, to)| FieldDiff { field, from: HIDDEN.into(), to })
+    let updatable = all.filter(|secret| !secret.input.is_create_only());
+    let changed = updatable.filter(move |secret| receipt(member, secret).is_none() && !is_futile(secret));
+    changed.map(|secret| FieldDiff {
+        field: secret.input.field,
+        from: HIDDEN.into(),
+        to: "(from its Secret)".into(),
+    })
+}
+
+/// Returns `ID/HASH` for the member's object and the present values of its fixed secrets, if those are known.
+///
+/// The values are hashed together and without the UID of their Secret, because a Secret that is restored or renamed is no change.
+fn fixed_receipt(member: &Member) -> Option<String> {
+    member.kind.inputs.iter().find(|input| input.fixed.is_some())?;
+    if policy::is_observed(member) || member.object.is_deleting() {
+        return None;
+    }
+    let id = member.kind.id_of(member.live.seen()?)?;
+    let secrets = select(member, |input| input.fixed.is_some()).ok()?;
+    if secrets.iter().any(|secret| secret.is_assumed) {
+        return None;
+    }
+    let parts = secrets.iter().flat_map(|secret| [secret.wire.as_str(), secret.value.as_str()]);
+    Some(format!("{id}/{}", short_hash([id].into_iter().chain(parts).map(str::as_bytes))))
+}
+
+/// Whether a fixed secret has been changed, added or removed since the resource got its object.
+fn has_changed_fixed(member: &Member) -> bool {
+    let current = fixed_receipt(member);
+    let current = current.as_deref().and_then(|receipt| receipt.rsplit_once('/'));
+    let first = member.object.status[APPLIED][FIXED].as_str().and_then(|receipt| receipt.rsplit_once('/'));
+    first.zip(current).is_some_and(|((first_id, first), (id, current))| first_id == id && first != current)
+}
+
+/// Fails after such a change. Cloudflare would accept the update and ignore it, and a read need not show that.
+pub(crate) fn ensure_as_created(member: &Member) -> Result<(), Hold> {
+    if !has_changed_fixed(member) {
+        return Ok(());
+    }
+    let fixed = || member.kind.inputs.iter().filter(|input| input.fixed.is_some());
+    let fields = Vec::from_iter(fixed().map(|input| format!("spec.{}", input.field))).join(" or ");
+    let advice = fixed().find_map(|input| input.fixed).unwrap_or_default();
+    let message = format!("{fields} has another value than before; {advice}");
+    Err(Hold { is_ignored: has_been_in_sync(member), ..Hold::new(Reason::TerminalError, message) })
 }
 
 /// Fails if a write of this body needs a secret that the spec does not select, or a proof that cannot be read.
@@ -195,9 +230,6 @@ pub(crate) fn attach(member: &Member, mut call: Request, diffs: &[FieldDiff]) ->
     let secrets = Vec::from_iter(
         to_send(member, diffs).into_iter().flatten().map(|secret| (secret.wire, secret.value)),
     );
-    for (_, wire) in dropped(member) {
-        put(call.body.get_or_insert_default(), wire, "".into());
-    }
     for (wire, _) in &secrets {
         put(call.body.get_or_insert_default(), wire, HIDDEN.into());
     }
@@ -206,11 +238,22 @@ pub(crate) fn attach(member: &Member, mut call: Request, diffs: &[FieldDiff]) ->
 
 /// Records the hashes. That of a changed secret is dropped until a write succeeds, as a failed one may have been applied.
 /// A standby drops those that it cannot compare, so that it sends them if it becomes the writer.
-pub(crate) fn record(member: &Member, is_standby: bool, status: &mut Value) {
+pub(crate) fn record(member: &Member, is_standby: bool, is_in_sync: bool, status: &mut Value) {
     let Some(secrets) = values(member).ok().filter(|secrets| !secrets.is_empty()) else { return };
+    // The hashes of the first values stay, so that a revert needs no write.
+    if has_changed_fixed(member) {
+        return;
+    }
     let known = secrets.iter().filter(|secret| secret.input.returned || !is_standby);
-    let applied = known.filter_map(|secret| Some((secret.wire.clone(), receipt(member, secret)?.into())));
-    let uncleared =
-        dropped(member).map(|(_, wire)| (wire.to_owned(), member.object.status[APPLIED][wire].clone()));
-    status[APPLIED] = Map::from_iter(applied.chain(uncleared)).into();
+    let known = known.filter(|secret| !secret.input.is_create_only());
+    let mut applied = Map::from_iter(
+        known.filter_map(|secret| Some((secret.wire.clone(), receipt(member, secret)?.into()))),
+    );
+    // An object that the resource has not created is assumed to have the values with which it is first in sync.
+    let fixed = match fixed_receipt(member) {
+        Some(current) if is_in_sync || member.progress.create.done => Some(current.into()),
+        _ => member.object.status[APPLIED].get(FIXED).cloned(),
+    };
+    applied.extend(fixed.map(|receipt| (FIXED.to_owned(), receipt)));
+    status[APPLIED] = applied.into();
 }

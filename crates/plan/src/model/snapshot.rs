@@ -167,6 +167,8 @@ pub struct Member {
     pub neighbours: Arc<[Member]>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
     pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
+    /// The keys that the spec selects although they hold one of kflare's API tokens, each after its Secret.
+    pub token_keys: Vec<(Key, String)>,
     /// The address that the spec's `contentFrom` stands for.
     pub followed: Lookup<String>,
     /// A warning about the choice of that address.
@@ -280,6 +282,7 @@ impl Member {
             awaited: Arc::default(),
             neighbours: Arc::default(),
             inputs: BTreeMap::new(),
+            token_keys: Vec::new(),
             followed: Lookup::Unread,
             followed_remark: None,
             login_warning: None,
@@ -473,8 +476,6 @@ pub struct Successor {
     pub(crate) is_barred: bool,
     /// Whether its parent or list has no object, as when a Zone in another namespace has not adopted the zone yet.
     pub(crate) lacks_parent: bool,
-    /// The lists with their own endpoint that its spec leaves unmanaged.
-    pub(crate) omitted_sets: Vec<&'static str>,
     /// Whether it is a rule that can be created only once its predecessor is gone, and is ready for that.
     pub(crate) needs_the_place: bool,
     /// Its policies, if it is the application of a login annotation.

@@ -40,6 +40,12 @@ fn kubernetes(snapshot: &mut Snapshot, part: &Part, patch: &Patch, outcome: &Out
             }
             issued_secret_written(member, part, patch, outcome)
         }
+        Outcome::Done(Reply::Kubernetes(object)) if matches!(patch.target, Target::KindStatus(_)) => {
+            member.progress.delete.passed_on = true;
+            if let Some(successor) = &mut member.successor {
+                successor.version.clone_from(&object.metadata.resource_version);
+            }
+        }
         Outcome::Done(_) if part.write == Write::HandOver => member.progress.delete.handed_over = true,
         // The successor has changed, which is no watch event for the member.
         Outcome::Stale | Outcome::Gone if part.write == Write::HandOver => member.progress.deferred = true,

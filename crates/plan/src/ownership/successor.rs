@@ -1,15 +1,15 @@
 //! Gives the object of a deleted resource to its successor: another resource of the same kind and namespace that
-//! describes the same object. Renaming a resource therefore changes nothing in Cloudflare.
+//! describes the same object. A rename therefore changes no more in Cloudflare than the same edit of the spec would.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kinds::json::put;
 use kinds::table::Parents;
+use kinds::upload::{APPLIED_ENTRIES, APPLIED_SECRETS};
 use kinds::{Key, Reason, Resource, names};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
-use crate::limits;
 use crate::model::context::{account_id, is_barred};
 use crate::model::{
     CreateIntent, DeleteTask, Deletion, Event, Hold, Member, MemberId, Patch, Snapshot, Step, Successor,
@@ -30,7 +30,6 @@ impl Successors {
         if object.is_deleting() {
             return;
         }
-        let sets = member.kind.fields.iter().filter(|it| it.is_separate_set()).map(|it| it.name);
         let successor = Successor {
             key: object.key(),
             uid: metadata.uid.clone(),
@@ -45,7 +44,6 @@ impl Successors {
             is_barred: is_barred(member) == Ok(true)
                 || member.kind.allows_no_gap && access::is_refused(member),
             lacks_parent: parent_id(member).is_none() || applied_list::is_awaited(member),
-            omitted_sets: sets.filter(|name| object.spec[name].is_null()).collect(),
             needs_the_place: needs_the_place(member),
             login: login_policies(object),
         };
@@ -197,8 +195,8 @@ pub(crate) fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) 
     member.external_id().filter(|external| may_pass && ensure_no_conflict(snapshot, id, external).is_ok())
 }
 
-/// Returns the next step for a deleted member that has a successor: write the successor's label, then remove the
-/// member's own finalizer.
+/// Returns the next step for a deleted member that has a successor: write the successor's status and then its label, and
+/// remove the member's own finalizer.
 pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Option<Step> {
     let (successor, label) = (member.successor.as_ref()?, member.kind.identity.label?);
     let external = owned(snapshot, id, member)?;
@@ -211,8 +209,8 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
     if !is_unused && !member.kind.is_shared() {
         return None;
     }
-    if let Err(hold) = ensure_no_expiry_is_forgotten(member, successor) {
-        return Some(Step::Held(hold));
+    if let Some(step) = pass_on_applied(snapshot, id, member, successor) {
+        return Some(step);
     }
     let mut finalizers = successor.finalizers.clone();
     if !finalizers.iter().any(|name| name == names::FINALIZER) {
@@ -243,23 +241,34 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
     ))
 }
 
-/// Fails if Cloudflare would go on deleting data by a rule that no spec shows any more. The successor has not set the
-/// field, so it would not clear it.
-fn ensure_no_expiry_is_forgotten(member: &Member, successor: &Successor) -> Result<(), Hold> {
-    let expires = |field: &&&str| {
-        !(member.kind.hooks.messages.expires)(field, &Value::Null, &member.object.spec[field]).is_empty()
-    };
-    let Some(field) = successor.omitted_sets.iter().find(expires).filter(|_| !successor.is_observed) else {
-        return Ok(());
-    };
-    let message = format!(
-        "{} {} lacks spec.{field}, whose rules would go on deleting data; copy the field there, or set it to []",
-        member.kind.name, successor.key
-    );
-    Err(Hold {
-        retry_after: Some(limits::POLL_INTERVAL_MAX),
-        ..Hold::new(Reason::AwaitingSuccessor, message)
-    })
+/// Tells the successor what the member has written to the object, so that it removes what its own spec lacks.
+///
+/// The patch of the label requires the version that this one returns, so no successor gets the object without this knowledge.
+fn pass_on_applied(
+    snapshot: &Snapshot,
+    id: &MemberId,
+    member: &Member,
+    successor: &Successor,
+) -> Option<Step> {
+    if member.progress.delete.passed_on {
+        return None;
+    }
+    let mut fields = member.object.applied_fields();
+    fields.extend(snapshot.memory.applied.get(id).into_iter().flatten().map(AsRef::<str>::as_ref));
+    let mut status = Map::new();
+    if !fields.is_empty() {
+        status.insert("appliedFields".to_owned(), json!(fields));
+    }
+    for name in [APPLIED_ENTRIES, APPLIED_SECRETS] {
+        status.extend(member.object.status.get(name).map(|value| (name.to_owned(), value.clone())));
+    }
+    if status.is_empty() {
+        return None;
+    }
+    let body =
+        json!({"metadata": {"uid": successor.uid, "resourceVersion": successor.version}, "status": status});
+    let patch = Patch::merge(Target::KindStatus(member.kind.name), successor.key.clone(), body);
+    Some(Step::Kubernetes(Write::HandOver, patch))
 }
 
 /// Keeps a rule in force until its successor has a rule too. Its ref contains the resource's name, so it cannot be handed

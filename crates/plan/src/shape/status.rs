@@ -49,7 +49,7 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
     {
         mirror_object(member, status);
     }
-    secret_input::record(member, registration::writer(member).is_some(), status);
+    secret_input::record(member, registration::writer(member).is_some(), hold.is_none(), status);
     merge_patch::record(member, hold, status);
     if hold.is_none() {
         record_applied_fields(member, status);

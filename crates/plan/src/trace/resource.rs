@@ -383,7 +383,7 @@ fn balancer(resource: &Resource) -> Balancer {
         host: canonical(as_text(&spec["name"])),
         is_serving: resource.status["cloudflareMetadata"]["enabled"] == true,
         keeps_enabled: spec["enabled"].is_null(),
-        is_proxied: spec["proxied"].as_bool(),
+        is_proxied: Some(spec["proxied"] != false),
         takes_first: spec["steeringPolicy"].as_str().is_none_or(|policy| policy == "off"),
         pools: as_items(&spec["defaultPools"]).iter().map(pool).collect(),
         fallback: pool(&spec["fallbackPool"]),

@@ -173,7 +173,7 @@ pub(super) fn zone_mismatches(subject: &Subject<'_>) -> Option<String> {
     let ordered = path(zone, "/plan_pending/legacy_id").unwrap_or(&zone["plan"]["legacy_id"]);
     [
         ("name", &zone["name"], &object["spec"]["name"]),
-        ("type", &zone["type"], &object["spec"]["type"]),
+        ("type", &zone["type"], path(object, "/spec/type").unwrap_or(&zone["type"])),
         ("account", &zone["account"]["id"], &wanted_account),
         ("plan", ordered, plan.unwrap_or(ordered)),
     ]

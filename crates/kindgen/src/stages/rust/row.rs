@@ -83,7 +83,7 @@ fn input(input: &Input) -> Code {
     literal!(input => Input {
         field,
         source: variant("Source", input.kind),
-        keys, wire, required_with, returned, fixed, clears, proves,
+        keys, wire, required_with, returned, fixed, proves,
         not_found: reason(&input.not_found),
         key_missing: reason(&input.key_missing),
     })

@@ -7,16 +7,18 @@ use std::sync::Arc;
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
 use kinds::Key;
+use kinds::names::TOKEN_PROTECTION_FINALIZER;
 use kinds::table::{Lifecycle, Source};
 use kinds::upload::Data;
 use kube::{Api, Client};
+use plan::MemberId;
 use plan::model::snapshot::{Credential, Lookup, Member, Snapshot};
 use plan::publisher::ConfigMaps;
 
-use crate::cache::object::meta;
+use crate::cache::object::{meta, token_place};
 use crate::limits::MAX_CONCURRENT_SECRET_READS;
 use crate::reconcile::send::is_forbidden;
-use crate::state::Shared;
+use crate::state::{Shared, State};
 
 /// Adds the inputs of each member to the snapshot, reading each object once. Call it after the tokens have been read.
 /// Returns the Secrets that the API server has forbidden to read.
@@ -40,10 +42,47 @@ pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) -
         for (source, key) in needed(member) {
             member.inputs.insert((source, key.name.to_string()), data(source, &key));
         }
+        member.token_keys = token_keys(member, shared);
     }
     let forbidden =
         found.into_iter().filter(|((source, _), read)| *source == Source::Secret && read.is_forbidden);
     forbidden.map(|((_, key), _)| key).collect()
+}
+
+/// Returns the keys of Secrets that the member selects and that hold one of kflare's API tokens.
+fn token_keys(member: &Member, shared: &Shared) -> Vec<(Key, String)> {
+    let mut found = Vec::new();
+    for input in member.kind.inputs.iter().filter(|input| input.source == Source::Secret) {
+        for (place, secret) in input.targets(&member.object) {
+            let read = member.inputs.get(&(Source::Secret, secret.name.to_string()));
+            let data = read.and_then(Lookup::found).map(Arc::as_ref);
+            for (_, entry) in input.required_keys(&member.object, &place) {
+                if holds_token(&shared.lock(), &secret, entry, data) {
+                    found.push((secret.clone(), entry.to_owned()));
+                }
+            }
+        }
+    }
+    found
+}
+
+fn holds_token(state: &State, secret: &Key, entry: &str, data: Option<&Data>) -> bool {
+    let token_of = |user: &MemberId| {
+        let reference = kinds::kind(user.kind)?.secret?;
+        token_place(&reference, state.cache.get(user.kind, &user.key).found()?)
+    };
+    let places = state.cache.users_of_secret(secret).filter_map(token_of);
+    let named = Vec::from_iter(places.filter(|(key, _)| key == secret).map(|(_, name)| name));
+    if named.iter().any(|name| name == entry) {
+        return true;
+    }
+    let Some(data) = data else { return false };
+    // An account that this operator does not watch may use any of the keys.
+    let is_protected = data.metadata.finalizers.iter().any(|name| name == TOKEN_PROTECTION_FINALIZER);
+    // The flags have the token, but not the name of its Secret.
+    let is_of_flags = (state.flag_credentials().zip(data.entries.get(entry)))
+        .is_some_and(|((_, token), value)| token.expose() == value.trim_ascii());
+    is_protected && named.is_empty() || is_of_flags
 }
 
 /// The outcome of reading a ConfigMap or Secret.

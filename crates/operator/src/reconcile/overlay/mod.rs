@@ -225,7 +225,11 @@ impl SimulatedWrites {
                         shared.lock().take_deletion(kind, &patch.key, None);
                     }
                 }
-                Target::Kind(_) | Target::Route(_) | Target::RouteStatus(_) | Target::Lease => {}
+                Target::Kind(_)
+                | Target::KindStatus(_)
+                | Target::Route(_)
+                | Target::RouteStatus(_)
+                | Target::Lease => {}
             },
             (_, Outcome::Done(Reply::Cloudflare(result)))
                 if matches!(snapshot.unit, UnitKey::Phase { .. }) =>

@@ -89,7 +89,9 @@ impl SimulatedWrites {
         }
         let state = shared.lock();
         let base = match patch.target {
-            Target::Kind(kind) => state.cache.get(kind, &patch.key).found().cloned(),
+            Target::Kind(kind) | Target::KindStatus(kind) => {
+                state.cache.get(kind, &patch.key).found().cloned()
+            }
             Target::Route(kind) | Target::RouteStatus(kind) => {
                 state.routing.as_ref().and_then(|known| known.object(kind, &patch.key))
             }
@@ -103,7 +105,7 @@ impl SimulatedWrites {
         };
         drop(state);
         let Some(base) = base else { return Outcome::Gone };
-        if !matches!(patch.target, Target::RouteStatus(_)) {
+        if !matches!(patch.target, Target::KindStatus(_) | Target::RouteStatus(_)) {
             self.lock().note(act);
         }
         match predict::patched(&base, &patch.body) {

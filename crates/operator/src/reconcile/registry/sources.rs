@@ -7,7 +7,7 @@ use k8s_openapi::api::core::v1::Namespace;
 use kinds::Resource;
 use kube::Api;
 use plan::registry::{Holdings, Identity, Registry};
-use plan::routing::model::{DefaultTunnelAccess, account_kind};
+use plan::routing::model::account_kind;
 use plan::{CredId, MemberId};
 use tokio::time::Instant;
 
@@ -61,16 +61,9 @@ pub(super) fn accounts<'c>(cache: &'c Cache, id: &'c str) -> impl Iterator<Item 
     cache.all(account_kind()).filter(move |it| cache.external_id(it.kind, &it.key) == Some(id))
 }
 
-fn of_flags(state: &State) -> Option<(&String, &Secret)> {
-    match &state.routing.as_ref()?.settings().config.flags.as_ref()?.access {
-        DefaultTunnelAccess::Given { account, token } => Some((account, token)),
-        DefaultTunnelAccess::Account(_) | DefaultTunnelAccess::Unsaid => None,
-    }
-}
-
 pub(super) fn account_ids(state: &State) -> BTreeSet<String> {
     let ids = state.cache.external_ids(account_kind()).into_iter().map(str::to_owned);
-    ids.chain(of_flags(state).map(|(account, _)| account.clone())).collect()
+    ids.chain(state.flag_credentials().map(|(account, _)| account.clone())).collect()
 }
 
 /// Returns what this cluster holds in a registry's account.
@@ -85,7 +78,8 @@ pub(super) fn tokens(state: &State, id: &str) -> Vec<TokenSource> {
     let places =
         accounts(cache, id).filter_map(|it| gather::place(cache, kinds::kind(it.kind)?, &it.key).ok());
     let places = places.filter(|place| cache.settings.allows_secrets_in(&place.token.0.namespace));
-    let flag = of_flags(state)
+    let flag = state
+        .flag_credentials()
         .filter(|(account, _)| *account == id)
         .map(|(_, token)| TokenSource::Flag(token.clone()));
     flag.into_iter().chain(places.map(TokenSource::Account)).collect()

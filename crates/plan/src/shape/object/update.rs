@@ -69,6 +69,10 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     }
     // Cloudflare does not return secrets, and a standby assumes that the writer has sent the same.
     diffs.extend(secret_input::differences(member).filter(|_| registration::writer(member).is_none()));
+    // The other edits come first, because they are applied.
+    if diffs.is_empty() {
+        secret_input::ensure_as_created(member)?;
+    }
     let secret = match member.kind.once() {
         _ if policy::is_observed(member) => Ok(None),
         // The Secret may already be gone with its namespace, and nothing is rotated while a deletion waits.
@@ -119,7 +123,10 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
 /// Fails if the kind holds back the write of a field.
 fn ensure_not_blocked(task: &ApplyTask<'_>, wire: &Value, diffs: &[FieldDiff]) -> Result<(), Hold> {
     let (Member { kind, object: resource, .. }, now) = (task.member, task.now);
+    // A successor has no ID in its status yet, but knows what its predecessor has written.
+    let is_inherited = task.member.recorded_id().is_none() && !resource.applied_fields().is_empty();
     let is_adoption = policy::is_adopted(kind, resource)
+        && !is_inherited
         && (!has_managed(kind, resource) || task.member.recorded_id() != kind.id_of(wire));
     let is_edit = expiry::is_edit(task.member, wire);
     let why = diffs.iter().find_map(|FieldDiff { field, from, to }| {

@@ -174,13 +174,13 @@ fn prepare_webhook(world: &mut World, write: &Write<'_>, json: &mut Value) -> Ou
             url.rsplit_once(*separator).filter(|it| it.0.contains(host)).ok_or(TEST_FAILED)?;
         (json["url"], json["secret"]) = (public.into(), secret.into());
     }
-    // Users report that a PUT is accepted, but leaves the URL as it is.
-    if let Some(before) = write.before
-        && write.method.is_some()
-        && before["url"] != json["url"]
-    {
+    // Users report that a PUT is accepted, but leaves the URL as it is. The OpenAPI document calls the secret immutable.
+    if let (Some(before), Some(_), Some(webhook)) = (write.before, &write.method, json.as_object_mut()) {
         for name in ["url", "type", "secret"] {
-            json[name] = before[name].clone();
+            match before.get(name) {
+                Some(value) => webhook.insert(name.to_owned(), value.clone()),
+                None => webhook.remove(name),
+            };
         }
     }
     Ok(())

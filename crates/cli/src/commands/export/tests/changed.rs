@@ -127,6 +127,9 @@ fn an_edit_of_any_kind_is_kept_without_a_write() {
         for database in objects.iter_mut().filter(|object| object["kind"] == "D1Database") {
             database["spec"]["readReplication"] = json!("disabled");
         }
+        for zone in objects.iter_mut().filter(|object| object["kind"] == "Zone") {
+            zone["spec"]["type"] = json!("full");
+        }
         // An OAuth provider accepts no edit without its secret.
         for provider in objects.iter_mut().filter(|object| object["spec"]["config"]["clientID"].is_string()) {
             provider["spec"]["clientSecretRef"] = json!({"name": "oauth", "key": "secret"});

@@ -92,10 +92,10 @@ fn a_new_secret_is_an_ordinary_change_unless_cloudflare_keeps_the_old_one() {
         apply(world, &samples());
         run(world).await;
         run(world).await;
-        for (old, new, changed) in [
-            ("replace-", "rotated-", "LogpushJob"),
-            ("r2://logs/", "r2://archive/", "LogpushJob"),
-            ("alerts.example.com", "pager.example.com", ""),
+        for (old, new, changed, is_refused) in [
+            ("replace-", "rotated-", "LogpushJob", true),
+            ("r2://logs/", "r2://archive/", "LogpushJob", false),
+            ("alerts.example.com", "pager.example.com", "", true),
         ] {
             let findings = ask(world, Ask::apply(&samples().replace(old, new))).await.unwrap();
             let text = text::render(&findings, Style::default());
@@ -104,7 +104,7 @@ fn a_new_secret_is_an_ordinary_change_unless_cloudflare_keeps_the_old_one() {
             };
             assert!(changed.is_empty() || is_changed(changed), "{text}");
             assert!(!text.contains("Cloudflare accepted") && !text.contains("Cloudflare stores"), "{text}");
-            assert_eq!(text.contains("does not change the URL of a webhook"), changed.is_empty(), "{text}");
+            assert_eq!(text.contains("does not change the URL or the secret"), is_refused, "{text}");
         }
     });
 }

@@ -133,7 +133,9 @@ pub(super) fn line(act: &Act) -> String {
         }
         Asked::Kubernetes(asked) => {
             let plural = match asked.target {
-                plan::model::act::Target::Kind(name) => kinds::kind(name).map_or("", |kind| kind.plural),
+                plan::model::act::Target::Kind(name) | plan::model::act::Target::KindStatus(name) => {
+                    kinds::kind(name).map_or("", |kind| kind.plural)
+                }
                 plan::model::act::Target::Secret => "secrets",
                 plan::model::act::Target::Lease => "leases",
                 plan::model::act::Target::Route(kind) | plan::model::act::Target::RouteStatus(kind) => {

@@ -9,7 +9,7 @@ use super::references::{explains, granted, ids_of, same_if_set, secret_value};
 use super::worker::is_bound;
 use super::{INPUT_NAME, Subject};
 use crate::simulation::history::named_ids;
-use crate::simulation::object::{is_going, items, path, text};
+use crate::simulation::object::{is_going, items, key, path, text};
 
 const COMMON: Model = Model { renames: true, explains, ..Model::PLAIN };
 
@@ -30,7 +30,7 @@ pub(super) const WEBHOOK: Model = Model {
     },
     matches: webhook_matches,
     explains: |subject, reason| match reason {
-        "TerminalError" => has_other_url(subject),
+        "TerminalError" => has_other_url(subject) || has_changed_secrets(subject),
         "InUse" if is_going(subject.object) && is_notified(subject) => true,
         _ => explains(subject, reason),
     },
@@ -168,11 +168,44 @@ fn webhook_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     granted(subject)?;
     let (url, secret) = (secret_value(subject, "urlSecretRef")?, secret_value(subject, "secretRef")?);
     same("URL", &url_of(live), &url)?;
-    if secret.is_null() || live["type"] == "slack" {
+    if secret.is_null() || live["type"] == "slack" || has_assumed_secret(subject, live) {
         Ok(())
     } else {
         same("secret", &live["secret"], &secret)
     }
+}
+
+/// Whether the resource may have taken an unknown secret for its own. No read returns one, so that is all it can do when it
+/// first records a webhook. A later value is never assumed.
+fn has_assumed_secret(subject: &Subject<'_>, live: &Value) -> bool {
+    let is_edited = subject.facts.changes.iter().any(|change| {
+        let [old, new] =
+            [&change.before, &change.after].map(|side| side.as_ref().map(|side| &side["secret"]));
+        live["id"] == change.id && old.is_some() && old != new
+    });
+    let receipt = |resource: &Value| text(resource, "/status/appliedSecrets/fixed").to_owned();
+    let is_other = |resource: &Value| {
+        receipt(resource).starts_with(text(live, "/id")) && receipt(resource) != receipt(subject.object)
+    };
+    let life = subject.facts.lives.get(text(subject.object, "/metadata/uid"));
+    !is_edited
+        && life.is_some_and(|life| {
+            !life.versions.iter().any(|version| is_other(&version.object)) || life.was_edited_since(is_other)
+        })
+}
+
+/// Whether the resource, or one that it took over from, has had other secrets than it has now.
+fn has_changed_secrets(subject: &Subject<'_>) -> bool {
+    let versions = subject.world.kubernetes.history_of(|kind| kind == "Secret" || kind == subject.kind);
+    let mut near =
+        versions.iter().map(|version| &version.object).filter(|other| key(other).0 == key(subject.object).0);
+    let input = subject.referenced("Secret", &json!({ "name": INPUT_NAME })).unwrap_or_default();
+    near.any(|other| match other["spec"]["urlSecretRef"] {
+        Value::Null => key(other) == key(&input) && other["data"] != input["data"],
+        _ => ["urlSecretRef", "secretRef"]
+            .iter()
+            .any(|field| other["spec"][field] != subject.object["spec"][field]),
+    })
 }
 
 /// Cloudflare moves the end of a Slack URL into the secret.

@@ -105,7 +105,15 @@ pub(super) const BALANCER: Model = Model {
             &live["fallback_pool"],
             &id_of(subject, &subject.object["spec"]["fallbackPool"])?,
         )?;
-        same_if_set(subject, live, &[("/proxied", "/proxied"), ("/ttl", "/ttl")])
+        same("proxied", &live["proxied"], &json!(subject.object["spec"]["proxied"] != false))?;
+        same_if_set(subject, live, &[("/ttl", "/ttl")])
+    },
+    explains: |subject, reason| {
+        let would_convert = subject.object["spec"]["proxied"].is_null()
+            && Model::of_kind(subject.kind)
+                .and_then(|model| model.at_key(subject))
+                .is_some_and(|live| live.json["proxied"] != true);
+        reason == "AlreadyExists" && would_convert || (COMMON.explains)(subject, reason)
     },
     ..COMMON
 };
@@ -189,8 +197,11 @@ fn pool_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     }
     // Cloudflare has the port 0 for the protocol's usual one.
     let comparable = |origin: &Value, address: &Value, host: &Value| {
-        let (port, weight) = (origin["port"].as_u64().unwrap_or(0), origin["weight"].as_f64());
-        json!([origin["name"], address, host, port, weight, origin["enabled"]])
+        let declared = items(spec, "/origins").iter().find(|other| other["name"] == origin["name"]);
+        let is_set = |member: &str| declared.is_some_and(|declared| !declared[member].is_null());
+        let weight = is_set("weight").then(|| origin["weight"].as_f64());
+        let enabled = is_set("enabled").then_some(&origin["enabled"]);
+        json!([origin["name"], address, host, origin["port"].as_u64().unwrap_or(0), weight, enabled])
     };
     let sent = |origin: &Value| {
         let tunnel = id_of(subject, origin)?.as_str().map(|id| json!(format!("{id}.cfargotunnel.com")));

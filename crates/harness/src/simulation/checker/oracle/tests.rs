@@ -53,7 +53,7 @@ fn ready_world() -> String {
             json!({ "ingress": [{ "hostname": "a.example.com", "service": "http://a:80" }] }),
         ),
         ("KVNamespace", json!({ "title": "cache" })),
-        ("R2Bucket", json!({ "name": "assets", "jurisdiction": "eu" })),
+        ("R2Bucket", json!({ "name": "assets", "jurisdiction": "eu", "storageClass": "Standard" })),
         ("D1Database", json!({ "name": "orders", "readReplication": "auto" })),
         ("Queue", json!({ "name": "jobs", "deliveryDelay": 5 })),
         ("WorkerScript", worker),
