@@ -393,6 +393,10 @@ pub const CONNECTIONS_RECHECK: Duration = Duration::from_secs(10);
 /// The addresses and mail domains in one login annotation, which is what an AccessApplication's own policy can include.
 pub const LOGIN_ADDRESSES_MAX: usize = 1_000;
 
+/// The same in all logins together, counted once for each host. Parsed, an address takes 1.3 kB, and a list from Kubernetes
+/// can have them all. Even at the greatest length of an address, Cloudflare's list of applications stays below 32 MiB.
+pub const ALL_LOGIN_ADDRESSES_MAX: usize = 100_000;
+
 /// The policies in one login annotation. An AccessApplication has room for one more, which has the addresses.
 pub const LOGIN_POLICIES_MAX: usize = 99;
 

@@ -22,6 +22,7 @@ pub mod host_rules;
 pub(crate) mod https;
 pub(crate) mod last_sync;
 mod left_behind;
+mod login_edits;
 mod login_paths;
 pub(super) mod logins;
 mod marks;

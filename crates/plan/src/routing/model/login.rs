@@ -26,7 +26,7 @@ pub(crate) struct Admitted {
 
 impl Admitted {
     /// Reads the items back from the spec of their application.
-    fn of(application: &Resource) -> Self {
+    pub(crate) fn of(application: &Resource) -> Self {
         let mut admitted = Self { namespace: application.metadata.namespace.clone(), ..Self::default() };
         for policy in items(&application.spec, "policies") {
             let reference = policy.get("policyRef");
@@ -37,6 +37,11 @@ impl Admitted {
             }
         }
         admitted
+    }
+
+    /// The number of addresses and mail domains.
+    pub(crate) fn size(&self) -> usize {
+        self.addresses.len() + self.domains.len()
     }
 
     /// A hash of who may enter, which does not depend on the namespace.
@@ -67,6 +72,9 @@ pub(crate) struct Created {
     pub(crate) spec: u64,
     /// See [`Admitted::people`].
     pub(crate) people: u64,
+    /// See [`Admitted::size`].
+    pub(crate) size: usize,
+    pub(crate) edit: LoginEdit,
     /// The entries of [`LOGIN_ROUTES`].
     pub(crate) routes: BTreeSet<String>,
     /// The entries of [`LOGIN_PATHS`], by address.
@@ -91,9 +99,12 @@ impl Created {
             application.ready() == Some("False") && !(is_outage && application.status_str("/aud").is_some());
         let problem = application.condition().filter(|ready| has_failed && ready["message"].is_string());
         let routes = application.annotation(LOGIN_ROUTES).into_iter().flat_map(|list| list.split(','));
+        let admitted = Admitted::of(application);
         Some(Self {
             spec: spec_digest(&application.spec),
-            people: Admitted::of(application).people(),
+            people: admitted.people(),
+            size: admitted.size(),
+            edit: LoginEdit::of(application),
             routes: routes.map(str::to_owned).collect(),
             services: services(application.annotation(LOGIN_PATHS).unwrap_or_default()),
             addresses: addresses(application),
@@ -143,4 +154,29 @@ pub(crate) fn route_entry(route: &RouteKey) -> String {
 /// Hashes the part of a spec that says who may enter.
 pub(crate) fn spec_digest(spec: &Value) -> u64 {
     BuildHasherDefault::<DefaultHasher>::default().hash_one(&spec["policies"])
+}
+
+/// Whether Cloudflare has the latest spec of an application.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum LoginEdit {
+    Applied,
+    /// Its write is still to come, or has failed.
+    Unapplied,
+    /// It waits for a freeze or a pause, as this message of its condition says.
+    Paused(String),
+}
+
+impl LoginEdit {
+    fn of(application: &Resource) -> Self {
+        let is_observed = application.observed_generation() == Some(application.metadata.generation);
+        match application.condition() {
+            Some(ready)
+                if !is_observed && !application.is_deleting() && application.has_reason(Reason::Paused) =>
+            {
+                Self::Paused(text(ready, "message").to_owned())
+            }
+            _ if is_observed && application.ready() == Some("True") => Self::Applied,
+            _ => Self::Unapplied,
+        }
+    }
 }

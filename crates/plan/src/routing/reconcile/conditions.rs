@@ -307,6 +307,7 @@ fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Pro
     );
     let is_written = one.exposed.standing == RouteState::Served
         && !index.awaits_login(&one.exposed)
+        && !index.awaits_login_edit(&one.exposed)
         && served
             .is_some_and(|served| served.rules.at >= Some(since) && index.has_records(served, &hosts, since));
     let is_stuck = one.exposed.is_held() && one.is_prepared();

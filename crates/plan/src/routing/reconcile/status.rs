@@ -165,8 +165,9 @@ impl Status {
                 if one.is_published {
                     status.leave_to_controller(one, object, index);
                 }
+                let is_written = has_records && !index.awaits_login_edit(one);
                 status.settled =
-                    (has_records && !status.notices.iter().any(Notice::blocks_sync)).then_some(since);
+                    (is_written && !status.notices.iter().any(Notice::blocks_sync)).then_some(since);
             }
         }
         status

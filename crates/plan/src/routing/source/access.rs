@@ -209,7 +209,7 @@ impl Exposed {
             match (exposure.host.as_deref(), &check) {
                 (Some(host), _) if is_created_for(&requirement, host, inputs) => {
                     if access.checks.insert(exposure.host.clone(), check.clone().ok()).is_none() {
-                        access.logins.extend(login::request(route, &self.route, host));
+                        access.logins.extend(login::request(route, &self.route, host, access.logins.last()));
                     }
                     access.lacks_login |= check.is_err();
                     inherits_login |= check.is_err() && login_has_inherited(route, host, inputs);

@@ -39,10 +39,18 @@ pub(super) fn parse(route: &Meta) -> Option<(Admitted, Vec<String>)> {
     Some((admitted, mistakes))
 }
 
-/// Returns the request of a route for the login of a host.
-pub(super) fn request(metadata: &Meta, route: &RouteIdentity, host: &str) -> Option<LoginRequest> {
-    let (admitted, mistakes) = parse(metadata)?;
+/// Returns the request of a route for the login of a host. It shares the list with the route's request for `other_host`.
+pub(super) fn request(
+    metadata: &Meta,
+    route: &RouteIdentity,
+    host: &str,
+    other_host: Option<&LoginRequest>,
+) -> Option<LoginRequest> {
     let application = Key::new(&metadata.namespace, host);
+    if let Some(other) = other_host {
+        return Some(LoginRequest { application, ..other.clone() });
+    }
+    let (admitted, mistakes) = parse(metadata)?;
     Some(LoginRequest { application, route: route.clone(), admitted: Arc::new(admitted), mistakes })
 }
 
@@ -84,7 +92,7 @@ fn add(admitted: &mut Admitted, item: &str) -> Result<(), String> {
                 .to_owned(),
         );
     }
-    if admitted.addresses.len() + admitted.domains.len() == LOGIN_ADDRESSES_MAX {
+    if admitted.size() == LOGIN_ADDRESSES_MAX {
         return Err(format!(
             "is past the limit of {LOGIN_ADDRESSES_MAX} addresses; use a mail domain or an AccessPolicy"
         ));

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 
 use super::new::{NewLogins, Obstacle};
 use super::paths::{set_login_addresses, wanted};
-use super::{ApplicationWrite, Logins, advice, closed, spec};
+use super::room::Room;
+use super::{ApplicationWrite, Logins, advice, closed, paused, spec};
 use crate::RouteKey;
 use crate::limits::LOGIN_WRITE_SHOWS_WITHIN;
 use crate::model::Verb;
@@ -17,7 +18,9 @@ use crate::protective::NAMESPACE_DELETED;
 use crate::routing::index::GatewayApi;
 use crate::routing::index::logins::LoginRoutes;
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::model::login::{Created, LoginRequest, path_entries, route_entry, spec_digest};
+use crate::routing::model::login::{
+    Created, LoginEdit, LoginRequest, path_entries, route_entry, spec_digest,
+};
 use crate::routing::model::login_paths::LoginPaths;
 use crate::routing::model::{Application, Moment};
 use crate::routing::reconcile::UnitContext;
@@ -27,6 +30,7 @@ pub(super) struct Planner<'a, 'c> {
     pub(super) cx: &'a UnitContext<'c>,
     pub(super) view: &'a RoutingView,
     new: NewLogins<'a, 'c>,
+    room: Room,
     /// The applications that have a wildcard in a host.
     wildcards: Vec<(&'a Key, &'a Application)>,
     pub(super) logins: Logins,
@@ -46,7 +50,15 @@ impl<'a, 'c> Planner<'a, 'c> {
         let wildcards =
             all.filter(|(_, other)| other.addresses().any(|(host, _)| host.contains('*'))).collect();
         let (logins, unneeded_since) = (Logins::default(), BTreeMap::new());
-        Self { cx, view, new: NewLogins::new(cx, view), wildcards, logins, unneeded_since }
+        Self {
+            cx,
+            view,
+            new: NewLogins::new(cx, view),
+            room: Room::new(cx),
+            wildcards,
+            logins,
+            unneeded_since,
+        }
     }
 
     pub(super) fn finish(self) -> (Logins, BTreeMap<Key, Moment>) {
@@ -138,7 +150,7 @@ impl<'a, 'c> Planner<'a, 'c> {
         if routed.exposed.is_paused() || labels.is_some_and(|labels| labels.contains_key(NAMESPACE_DELETED)) {
             return;
         }
-        let spec = spec::of(request, self.account_of(routed), self.cx);
+        let spec = spec::of(&self.room.fit(request, self.cx), self.account_of(routed), self.cx);
         if !spec.mistakes.is_empty() {
             for (route, mistake) in
                 routes.iter().flat_map(|route| spec.mistakes.iter().map(move |mistake| (route, mistake)))
@@ -209,7 +221,11 @@ impl<'a, 'c> Planner<'a, 'c> {
         agreement: &Agreement<'_>,
         routes: &LoginRoutes<'_>,
     ) {
-        let (host, spec) = (&key.name, spec::of(agreement.request, application.account.as_deref(), self.cx));
+        let request = self.room.fit(agreement.request, self.cx);
+        let (host, spec) = (&key.name, spec::of(&request, application.account.as_deref(), self.cx));
+        if let LoginEdit::Paused(why) = &created.edit {
+            agreement.routes.iter().for_each(|route| self.logins.warn(route, paused(host, why)));
+        }
         let effect =
             if spec.fields["policies"] == json!([]) { "nobody can enter" } else { "the other items apply" };
         let of_policies = &spec.mistakes[agreement.request.mistakes.len()..];

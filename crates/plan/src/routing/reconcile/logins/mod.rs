@@ -6,6 +6,7 @@
 mod decide;
 mod new;
 mod paths;
+mod room;
 mod spec;
 mod warnings;
 
@@ -23,7 +24,7 @@ use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ReconcileError, acts};
 use crate::limits::{CATCH_UP_DELAY, FOREIGN_RECORD_RECHECK, LOGIN_WRITE_SHOWS_WITHIN};
-use crate::model::finding::Scope;
+use crate::model::finding::{Finding, Scope, Step};
 use crate::model::{Projection, Verb};
 use crate::routing::model::{Moment, Notice, Severity, warning};
 use crate::routing::source::member_of;
@@ -115,6 +116,13 @@ fn closed(host: &str, why: &str) -> Notice {
 
 fn advice(host: &str, text: String) -> Notice {
     Notice::of_source(Severity::Advisory, Reason::AnnotationNotEnforced, Scope::host(host), text)
+}
+
+/// `why` is the message of the application's condition.
+fn paused(host: &str, why: &str) -> Notice {
+    let finding = Finding { step: Step::Access, ..Finding::new(Reason::Paused, Scope::host(host)) };
+    let text = format!("the login of host {host:?} stays as it is: {why}");
+    Notice::OfSource(Severity::Blocking, Reason::Paused, text, Box::new(finding))
 }
 
 impl Unit for Logins {

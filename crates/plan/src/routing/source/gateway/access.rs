@@ -78,10 +78,15 @@ fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<Str
             .flat_map(|all| all.iter().chain(all.is_empty().then_some(&Value::Null)))
             .map(path)
             .collect();
+        let mut last = None;
         for one in attachments(&route, gateway, inputs.topology) {
             let (identity, requirement, paths) =
                 (ROUTES.identity_of(&route), requirement.clone(), paths.clone());
-            let login = one.host.as_ref().and_then(|host| login::request(&route.metadata, &identity, host));
+            let login = one
+                .host
+                .as_ref()
+                .and_then(|host| login::request(&route.metadata, &identity, host, last.as_ref()));
+            last = login.clone().or(last);
             all.entry(one.host).or_default().push(Route {
                 login,
                 identity,
