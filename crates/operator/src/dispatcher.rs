@@ -109,11 +109,12 @@ impl Dispatcher {
         }
     }
 
-    /// Starts as many due reconciles as the concurrency limit allows. Returns the queue's next deadline.
+    /// Starts as many due reconciles as the concurrency limit allows. Returns when to call it again at the latest.
     fn start(&self, reconciles: &mut JoinSet<()>) -> Option<Instant> {
         let now = Instant::now();
         let mut state = self.context.shared.lock();
         state.queue.advance(now);
+        let next_check = state.promote_urgent(self.context.parked.has_throttled_call(), now);
         loop {
             let parked = self.context.parked.count().min(PARKED_MAX);
             let places = self.concurrency.max(1) + parked;
@@ -136,7 +137,7 @@ impl Dispatcher {
             reconciles.spawn(one(Arc::clone(&self.context), slice));
         }
         self.context.shared.metrics.queue(state.queue.ready(), 0, 0);
-        state.queue.next_deadline()
+        state.queue.next_deadline().into_iter().chain(next_check).min()
     }
 }
 

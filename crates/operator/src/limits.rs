@@ -20,6 +20,10 @@ pub const PORTION_MIN: usize = 50;
 /// regardless of the unit's size, at the cost of one write per pass.
 pub const OUT_OF_SYNC_MAX: usize = 500;
 
+/// Number of JSON objects in the specs of one pass, which can be large: an address in an Access policy has two. A reconcile
+/// holds about six parsed copies of each, so a pass takes about 80 MB.
+pub const PASS_OBJECTS_MAX: usize = 20_000;
+
 /// The time for which one list serves further passes. It does not show what others have changed in Cloudflare since.
 pub const LIST_AGE_MAX: Duration = Duration::from_secs(120);
 
@@ -180,7 +184,22 @@ pub const MAX_CONCURRENT_EVENT_WRITES: usize = MAX_CONCURRENT_STATUS_PATCHES;
 /// snapshot in memory.
 pub const PARKED_MAX: usize = 64;
 
-/// Reconciles of Access edits that may run beyond the other limits, whose places can all be waiting for request budget.
+/// The time after a call has waited for request budget in which routes are searched for urgent work. It bridges the pauses
+/// between the stages of a large reconcile.
+pub const THROTTLED_FOR: Duration = Duration::from_secs(5);
+
+/// The time between two such searches, and between two looks of a waiting call at whether it has become urgent. An edit
+/// passes about three of these on its way.
+pub const URGENT_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The number of logins whose creation or deletion is urgent at a time. Hundreds of previews would otherwise be in the way of
+/// an edit that removes a person.
+pub const URGENT_LOGINS_MAX: usize = 10;
+
+/// How long each of them stays urgent. A deletion takes several reconciles, and waits for the grace period.
+pub const URGENT_LOGIN_PERIOD: Duration = Duration::from_secs(120);
+
+/// Urgent reconciles that may run beyond the other limits, whose places can all be waiting for request budget.
 pub const URGENT_PLACES: usize = 4;
 
 /// The time for which one task may hold the shared state's lock. After that, the liveness probe fails and the Lease is no

@@ -16,7 +16,7 @@ use std::time::Duration;
 /// The priority of a call, highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Class {
-    /// An edit that may take away a person's access.
+    /// A change that may take access away.
     Urgent,
     /// Any other change that a user requested.
     User,

@@ -1,4 +1,4 @@
-//! Hands the cached resources to `plan::trace`.
+//! Hands out what the cache has derived from each resource, mostly to `plan::trace`.
 
 use std::sync::Arc;
 
@@ -25,6 +25,19 @@ impl Cache {
 
     pub(super) fn facts_of(&self, member: &MemberId) -> Option<&ResourceFacts> {
         self.stores.get(member.kind)?.rows.get(&member.key)?.facts.as_deref()
+    }
+
+    /// Whether a resource is the application of a login, or its bypass.
+    pub(crate) fn is_login(&self, member: &MemberId) -> bool {
+        self.stores
+            .get(member.kind)
+            .and_then(|store| store.rows.get(&member.key))
+            .is_some_and(|row| row.is_login)
+    }
+
+    /// Returns the number of JSON objects in a resource's spec.
+    pub(crate) fn weight(&self, member: &MemberId) -> usize {
+        self.stores.get(member.kind).and_then(|store| store.rows.get(&member.key)).map_or(0, |row| row.weight)
     }
 
     /// Returns the applications that a change may open to strangers, or close to them.

@@ -9,6 +9,7 @@ use lz4_flex::block::{compress_prepend_size_with_dict, decompress_size_prepended
 use plan::model::{CreateIntent, policy};
 use plan::registry::Role;
 use plan::trace::ResourceFacts;
+use serde_json::Value;
 
 use super::ObjectSummary;
 use super::census::Readiness;
@@ -36,6 +37,8 @@ pub(super) struct Row {
     pub(super) takes: bool,
     /// Whether it is the AccessApplication of the annotation `kflare.dev/login`.
     pub(super) is_login: bool,
+    /// The number of JSON objects in its spec. Each takes over 600 bytes in every parsed copy.
+    pub(super) weight: usize,
     pub(super) created: Option<Timestamp>,
     pub(super) secrets: Box<[Key]>,
     pub(super) config_maps: Box<[Key]>,
@@ -149,6 +152,7 @@ impl Row {
             role: role(kind, resource),
             takes: resource.annotation(names::TAKE_FROM).is_some(),
             is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(resource),
+            weight: count_objects(&resource.spec),
             created: resource.metadata.creation_timestamp,
             secrets: secrets(kind, resource).into_iter().collect(),
             config_maps: inputs(kind, resource, table::Source::ConfigMap).collect(),
@@ -161,6 +165,14 @@ impl Row {
             facts: ResourceFacts::of(kind, key, resource).map(Arc::new),
             unanswered: CreateIntent::of(resource).filter(|_| is_unlabelled).map(Box::new),
         })
+    }
+}
+
+fn count_objects(value: &Value) -> usize {
+    match value {
+        Value::Object(members) => 1 + members.values().map(count_objects).sum::<usize>(),
+        Value::Array(items) => items.iter().map(count_objects).sum(),
+        _ => 0,
     }
 }
 

@@ -300,7 +300,7 @@ impl Cloudflare {
             deadline.is_some_and(|deadline| Instant::now() >= deadline)
                 || terms.send_by.is_some_and(|send_by| (self.clock)() >= send_by)
         };
-        let mut throttled = false;
+        let (mut throttled, mut class) = (false, terms.class);
         loop {
             let place = tokio::select! {
                 biased;
@@ -317,7 +317,7 @@ impl Cloudflare {
             if is_late() {
                 return Err(TransportFailure::BudgetExhausted.into());
             }
-            match self.budgets.try_charge(token, terms.class) {
+            match self.budgets.try_charge(token, class) {
                 Decision::Go => {
                     if throttled {
                         self.metrics.throttled(began.elapsed());
@@ -332,12 +332,14 @@ impl Cloudflare {
                     if let Some(error) = self.long_block(token) {
                         return Err(CallError::Api(error));
                     }
-                    // Pause the reconcile timer only here. Waiting for a slot counts towards the timeout, which bounds
-                    // it.
-                    let _waiting = terms.time.waiting();
                     // Sleep at least a millisecond, tokio's timer resolution, to avoid a busy loop.
                     let at = (self.budgets.began + at).max(Instant::now() + Duration::from_millis(1));
-                    tokio::time::sleep_until(deadline.map_or(at, |deadline| at.min(deadline))).await;
+                    // Pause the reconcile timer only here. Waiting for a slot counts towards the timeout, which bounds
+                    // it.
+                    class = terms
+                        .time
+                        .wait_for_budget(class, deadline.map_or(at, |deadline| at.min(deadline)))
+                        .await;
                 }
             }
         }

@@ -20,6 +20,8 @@ pub(super) struct Unit {
     pub(super) ready: Option<(Class, u64)>,
     pub(super) running: BTreeSet<MemberId>,
     pub(super) is_running: bool,
+    /// Whether the running reconcile has become urgent since it began.
+    pub(super) is_promoted: bool,
     /// The start time of the last reconcile.
     pub(super) began: Option<Instant>,
     /// The end of the batching delay. The unit does not run earlier unless a full batch is due.

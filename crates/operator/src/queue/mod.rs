@@ -18,6 +18,7 @@ mod ready;
 mod retries;
 mod schedule;
 pub mod triggers;
+mod urgent;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -221,7 +222,7 @@ impl Queue {
             return self.finish_detached(unit, again, now);
         }
         let Some(state) = self.units.get_mut(unit) else { return };
-        state.is_running = false;
+        (state.is_running, state.is_promoted) = (false, false);
         let ran = std::mem::take(&mut state.running);
         for member in &ran {
             self.running.remove(member);
@@ -289,11 +290,6 @@ impl Queue {
     pub(crate) fn is_awaited(&self, key: &UnitKey) -> bool {
         self.units.get(key).is_some_and(|unit| !unit.due.is_empty())
             || place_of(key).and_then(|place| self.places.get(&place)).is_some_and(|it| !it.is_empty())
-    }
-
-    /// Returns true if an urgent member of the unit is due.
-    pub(crate) fn has_urgent(&self, key: &UnitKey) -> bool {
-        self.units.get(key).is_some_and(|unit| unit.due.iter().any(|(_, due)| due.class == Class::Urgent))
     }
 
     /// Returns true if a member is being reconciled.

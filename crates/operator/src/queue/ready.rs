@@ -20,8 +20,10 @@ pub enum Lane {
 
 impl Lane {
     fn of(class: Class, unit: &UnitKey) -> Self {
-        // The unit of `kflare.dev/login` edits applications, and makes no call to Cloudflare.
-        if class == Class::Urgent || matches!(unit, UnitKey::Projection { of: Projection::Logins, .. }) {
+        // These lead to urgent work, and make no call to Cloudflare.
+        let is_quick =
+            matches!(unit, UnitKey::Projection { of: Projection::Logins | Projection::AffectedTunnels, .. });
+        if class == Class::Urgent || is_quick {
             return Self::Urgent;
         }
         limited_kind(unit).map_or(Self::Other, Self::Kind)

@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use plan::UnitKey;
+
 use super::effects::Effects;
 use super::registry::Registrar;
 use super::send::Sender;
@@ -11,7 +13,7 @@ use crate::config::Portions;
 use crate::credentials::Credentials;
 use crate::leader::Lease;
 use crate::state::Shared;
-use crate::timings::deadline::Parked;
+use crate::timings::deadline::{Parked, ReconcileTimer};
 
 /// The clients, caches and settings that every reconcile uses.
 pub struct Context {
@@ -41,4 +43,13 @@ pub struct Context {
     pub portions: Portions,
     /// Whether a new token for the default tunnel takes effect without a restart.
     pub reloads_token: bool,
+}
+
+impl Context {
+    /// Starts the timer of a unit's reconcile. A unit runs once at a time, so its calls become urgent with the work that waits.
+    pub(crate) fn timer(&self, unit: UnitKey, allowed: Duration) -> ReconcileTimer {
+        let shared = Arc::clone(&self.shared);
+        ReconcileTimer::start(allowed, self.parked.clone())
+            .urgent_if(move || shared.lock().queue.is_urgent(&unit))
+    }
 }

@@ -20,7 +20,6 @@ use super::calls::{Answer, Call};
 use super::{Reconcile, panicked};
 use crate::limits::{DETACH_AFTER, DETACHED_MAX};
 use crate::queue::Due;
-use crate::timings::deadline::ReconcileTimer;
 
 /// Returns the members that a call concerns, or `None` if the whole unit must wait for it.
 fn members_of(call: &Call) -> Option<Vec<MemberId>> {
@@ -65,7 +64,7 @@ impl<'c> Reconcile<'c> {
         let mut rest = Self {
             snapshot: self.snapshot.clone(),
             tokens: self.tokens.clone(),
-            time: ReconcileTimer::start(self.time.left(), self.context.parked.clone()),
+            time: self.context.timer(self.slice.unit.clone(), self.time.left()),
             left: self.left.clone(),
             elsewhere: self.elsewhere.clone(),
             detached: None,

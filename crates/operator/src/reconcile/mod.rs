@@ -124,7 +124,7 @@ impl<'c> Reconcile<'c> {
     }
 
     fn begin(context: &'c Context, slice: &'c Slice) -> Self {
-        let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
+        let time = context.timer(slice.unit.clone(), context.reconcile_timeout);
         let now = (context.clock)();
         let mut state = context.shared.lock();
         let snapshot = gather::begin(&mut state, slice, context.default_deletion, now);

@@ -3,6 +3,7 @@
 //! The list of Cloudflare objects is read once and compared with each portion. Resources that are in sync, usually
 //! nearly all, are dropped from the snapshot immediately, so a drift check of 10,000 records never holds them all.
 //! The others go through the rest of the reconcile in passes of about one batch. Their responses update the list.
+//! Resources with large specs, such as logins with a thousand addresses, make both the portions and the passes smaller.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +16,7 @@ use tokio::time::Instant;
 
 use super::{Reconcile, settle, token_verdict};
 use crate::config::Portions;
-use crate::limits::{BACKLOG_TURN, LIST_AGE_MAX, PORTION_MIN};
+use crate::limits::{BACKLOG_TURN, LIST_AGE_MAX, PASS_OBJECTS_MAX, PORTION_MIN};
 use crate::queue::{Due, Requeue, Slice, triggers};
 use crate::reconcile::{age, gather};
 
@@ -71,6 +72,7 @@ impl Reconcile<'_> {
         // The other half of the timeout is for the pass itself.
         began.elapsed() < limit.min(self.context.reconcile_timeout / 2)
             && !state.is_stopping
+            && !state.queue.has_urgent(&self.slice.unit)
             && !matches!(self.list, Some(Shared::Outdated))
     }
 
@@ -80,9 +82,15 @@ impl Reconcile<'_> {
         let is_divisible = matches!(self.slice.unit, UnitKey::Children { kind, .. }
             if kinds::kind(kind).is_some_and(|kind| kind.grouping == Grouping::ParentList));
         let (most, mut open) = (if is_divisible { most } else { usize::MAX }, Vec::new());
+        let mut room = if is_divisible { PASS_OBJECTS_MAX } else { usize::MAX };
         while !due.is_empty() && open.len() < most {
+            let count = (most - open.len()).max(PORTION_MIN).min(size).max(1);
+            let count = self.count_fitting(due.iter().take(count).map(|(id, _)| *id), room).0;
+            if count == 0 && !open.is_empty() {
+                break;
+            }
             let portion;
-            (portion, due) = due.split_at((most - open.len()).max(PORTION_MIN).min(size).clamp(1, due.len()));
+            (portion, due) = due.split_at(count.max(1));
             let portion = self.without_moved(portion);
             self.load_portion(&portion, self.slice).await;
             if self.list.is_none() && open.is_empty() && !due.is_empty() {
@@ -94,6 +102,7 @@ impl Reconcile<'_> {
                 token_verdict::note_read(&mut self.snapshot, read);
                 self.drop_in_sync();
             }
+            room = self.count_fitting(self.snapshot.members.keys(), room).1;
             open.extend(std::mem::take(&mut self.snapshot.members));
         }
         self.snapshot.members = open.into_iter().collect();
@@ -106,6 +115,20 @@ impl Reconcile<'_> {
         }
         self.list.take_if(|_| due.is_empty());
         due
+    }
+
+    /// Returns how many of these members have `room` for the JSON objects of their specs, and the room that then remains.
+    fn count_fitting<'m>(
+        &self,
+        members: impl Iterator<Item = &'m MemberId>,
+        mut room: usize,
+    ) -> (usize, usize) {
+        let (state, mut count) = (self.context.shared.lock(), 0);
+        for member in members {
+            let Some(left) = room.checked_sub(state.cache.weight(member)) else { return (count, 0) };
+            (count, room) = (count + 1, left);
+        }
+        (count, room)
     }
 
     /// Defers the members whose parent has got another object during an earlier pass, because the list is not theirs.

@@ -10,7 +10,7 @@ use plan::audit::Action;
 use plan::model::{Act, MemberId, Outcome, Projection, Request, Target, Write};
 use plan::routing::model::{RoutingConfig, Watched, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
-use plan::routing::source::RouteSource;
+use plan::routing::source::{RouteSource, unit_of};
 
 use crate::cache::object::watched_resource;
 use crate::credentials::Tokens;
@@ -35,7 +35,7 @@ impl<'c> ReconcileContext<'c> {
     /// Creates the context for a member. Returns `None` if routing is disabled.
     pub(super) fn begin(context: &'c Context, member: MemberId, class: Class) -> Option<Self> {
         let config = Arc::clone(&context.shared.lock().routing.as_ref()?.settings().config);
-        let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
+        let time = context.timer(unit_of(&member)?, context.reconcile_timeout);
         Some(Self { context, config, member, class, time, account: String::new(), tokens: Tokens::new() })
     }
 

@@ -13,6 +13,7 @@ pub mod memory;
 mod probes;
 mod publishers;
 mod routing;
+mod urgent;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
@@ -84,6 +85,7 @@ pub struct State {
     /// Members whose cached copy was stale. Any watch event enqueues them, even one for kflare's own write.
     awaited: BTreeSet<MemberId>,
     rejected_tokens: RejectedTokens,
+    urgency: urgent::Urgency,
     metrics: Arc<Metrics>,
 }
 
@@ -137,6 +139,7 @@ impl Shared {
             deletions: 0,
             awaited: BTreeSet::new(),
             rejected_tokens: RejectedTokens::default(),
+            urgency: urgent::Urgency::default(),
             metrics: Arc::clone(&metrics),
         };
         Self {
@@ -464,6 +467,7 @@ impl State {
         self.survey_after(&change.member);
         let woken = triggers::route(&self.cache, &mut self.queue, change, awaited, Instant::now());
         self.count(woken);
+        self.note_urgent_login(change, Instant::now());
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before a route
         // does.
         self.update_holders(std::slice::from_ref(&change.member));

@@ -4,13 +4,18 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use cf_api::budget::Class;
 use tokio::sync::Notify;
 use tokio::time::Instant;
+
+use crate::limits::URGENT_CHECK_INTERVAL;
 
 /// Counts the reconciles that are waiting for request budget or a slow call. They free their concurrency slots.
 #[derive(Clone, Debug, Default)]
 pub struct Parked {
     count: Arc<AtomicUsize>,
+    /// The calls that wait for request budget.
+    throttled: Arc<AtomicUsize>,
     changed: Arc<Notify>,
 }
 
@@ -21,6 +26,11 @@ impl Parked {
         self.count.load(Ordering::Relaxed)
     }
 
+    /// Whether any call waits for request budget.
+    pub(crate) fn has_throttled_call(&self) -> bool {
+        self.throttled.load(Ordering::Relaxed) > 0
+    }
+
     /// Completes when another reconcile starts waiting.
     pub async fn changed(&self) {
         self.changed.notified().await;
@@ -28,15 +38,22 @@ impl Parked {
 
     /// Counts a reconcile as waiting until the guard is dropped.
     pub(crate) fn park(&self) -> ParkedGuard {
-        self.count.fetch_add(1, Ordering::Relaxed);
+        let guard = ParkedGuard::counting(&self.count);
         self.changed.notify_one();
-        ParkedGuard(Arc::clone(&self.count))
+        guard
     }
 }
 
 /// The guard returned by [`Parked::park`].
 #[derive(Debug)]
 pub(crate) struct ParkedGuard(Arc<AtomicUsize>);
+
+impl ParkedGuard {
+    fn counting(count: &Arc<AtomicUsize>) -> Self {
+        count.fetch_add(1, Ordering::Relaxed);
+        Self(Arc::clone(count))
+    }
+}
 
 impl Drop for ParkedGuard {
     fn drop(&mut self) {
@@ -51,6 +68,16 @@ pub struct ReconcileTimer {
     allowed: Duration,
     parked: Parked,
     waits: Mutex<Waits>,
+    urgency: Option<Urgency>,
+}
+
+/// Says whether urgent work waits for the reconcile.
+struct Urgency(Box<dyn Fn() -> bool + Send + Sync>);
+
+impl std::fmt::Debug for Urgency {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Urgency")
+    }
 }
 
 #[derive(Debug, Default)]
@@ -65,7 +92,33 @@ impl ReconcileTimer {
     /// Starts a timer that expires after `allowed`.
     #[must_use]
     pub fn start(allowed: Duration, parked: Parked) -> Self {
-        Self { began: Instant::now(), allowed, parked, waits: Mutex::default() }
+        Self { began: Instant::now(), allowed, parked, waits: Mutex::default(), urgency: None }
+    }
+
+    /// Makes the reconcile's calls urgent while `is_urgent` says so.
+    #[must_use]
+    pub fn urgent_if(self, is_urgent: impl Fn() -> bool + Send + Sync + 'static) -> Self {
+        Self { urgency: Some(Urgency(Box::new(is_urgent))), ..self }
+    }
+
+    /// Pauses the timer while a call of this class waits for request budget, and returns the class with which to ask again.
+    /// The wait ends early if the reconcile becomes urgent.
+    pub async fn wait_for_budget(&self, class: Class, until: Instant) -> Class {
+        let _throttled = ParkedGuard::counting(&self.parked.throttled);
+        let _waiting = self.waiting();
+        let (Some(Urgency(is_urgent)), false) = (&self.urgency, class == Class::Urgent) else {
+            tokio::time::sleep_until(until).await;
+            return class;
+        };
+        while Instant::now() < until {
+            if is_urgent() {
+                // Only a write that has waited gives way to an urgent member, instead of using up its calls.
+                tokio::time::sleep(Duration::from_millis(1)).await;
+                return Class::Urgent;
+            }
+            tokio::time::sleep_until(until.min(Instant::now() + URGENT_CHECK_INTERVAL)).await;
+        }
+        class
     }
 
     /// Returns the remaining time.

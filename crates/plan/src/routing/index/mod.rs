@@ -10,6 +10,7 @@ mod applications;
 pub(crate) mod attribution;
 mod balancers;
 mod cached_tunnel;
+mod closing;
 mod connector;
 pub mod dependents;
 mod desired;

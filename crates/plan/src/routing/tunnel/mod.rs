@@ -5,6 +5,7 @@ pub mod attribution;
 pub(crate) mod audit;
 pub mod change;
 mod closed;
+pub(crate) mod closing;
 pub mod dot_segments;
 pub(crate) mod fallback;
 pub mod handover;
