@@ -406,7 +406,7 @@ pub const LOGIN_DESTINATIONS_MAX: usize = 50;
 /// The bytes of a path that a login can list.
 pub const LOGIN_PATH_BYTES_MAX: usize = 200;
 
-/// The protected paths whose Service a login stores. They then take under half of the 256 KiB that its annotations may have.
+/// The paths that a login remembers. They then take under half of the 256 KiB that its annotations may have.
 pub const LOGIN_SERVICES_MAX: usize = 200;
 
 /// The pause between two lists of a zone in which a login waits for another tool's record. external-dns writes once a minute.

@@ -58,8 +58,8 @@ const MATCH_ALL: &[&str] =
     &["", "/", "/*", "/.*", ".*", "^", "^/", "^/.*", "^.*", "/(.*)", "/?(.*)", "/()(.*)"];
 /// The flag that makes an expression case-insensitive.
 const IGNORE_CASE: &str = "(?i)";
-/// What an origin may take for a slash between two segments. Java's servers ignore what follows a `;`.
-const ANY_SLASH: &str = r"(;[^/]*)?[/\\]";
+/// What an origin may take for the slash before a segment. Java's servers drop what follows a `;`, and then an empty or `.` segment.
+const ANY_SLASH: &str = r"(/?\.?;[^/]*)*[/\\]";
 /// What an origin may take for the end of a segment.
 const ANY_END: &str = r"([/;\\]|$)";
 /// The characters that must be escaped in a regular expression.
@@ -108,8 +108,7 @@ impl Path {
                 // The path is decoded, so `.` must also match the line break that `%0A` becomes.
                 Matching::Whole => format!("^(?s:{text})$"),
                 Matching::AnySpelling => {
-                    let segments = escaped(text.trim_start_matches('/')).replace('/', ANY_SLASH);
-                    format!("{IGNORE_CASE}^/{segments}{ANY_END}")
+                    format!("{IGNORE_CASE}^{}{ANY_END}", escaped(text).replace('/', ANY_SLASH))
                 }
                 _ if matches_all(Some(text)) => text.to_owned(),
                 Matching::Anywhere => text.to_owned(),

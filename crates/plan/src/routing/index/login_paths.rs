@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::Key;
+use kinds::names::PUBLIC;
 
 use super::Index;
 use super::view::RoutingView;
-use crate::RouteKey;
 use crate::dns::host::{covers, is_wildcard};
 use crate::limits::LOGIN_SERVICES_MAX;
-use crate::routing::model::login::{Created, bypass_of};
+use crate::routing::model::login::{Created, StoredPath, bypass_of, route_entry};
 use crate::routing::model::login_paths::{Addresses, HostPath, InVain, LoginPaths, Says, is_within};
 use crate::routing::model::{
     Application, Exposed, Exposure, HoldReason, Path, PathKind, RouteState, forwards,
@@ -42,6 +42,14 @@ impl Found<'_> {
     fn leads_to(&self, service: &str) -> bool {
         service == ANY_SERVICE || self.exposure.backend().is_some_and(|own| own == service)
     }
+}
+
+/// A protected address whose route is gone.
+struct Orphan<'v, 's> {
+    /// The Service to remember for it.
+    service: &'s str,
+    /// The public route that would serve it.
+    taker: Option<&'v Exposed>,
 }
 
 /// One login, and all that decides about its paths.
@@ -95,7 +103,7 @@ impl Index {
             let wildcards = Vec::from_iter(wildcards.copied());
             let is_plain = found.iter().all(|path| path.is_root() && path.exposure.is_protected)
                 && wildcards.is_empty()
-                && login.is_none_or(|(_, created)| created.services.is_empty());
+                && login.is_none_or(|(_, created)| created.stored.is_empty());
             if !is_plain {
                 let present = Addresses { login: addresses(key), bypass: addresses(&bypass_of(key)) };
                 let written = written
@@ -161,11 +169,16 @@ impl Host<'_> {
                 [&public[..], protected].map(|all| Vec::from_iter(all.iter().map(String::as_str)));
             Addresses::of(&public, &protected, &self.present.bypass)
         };
-        let mut services = self.services(&paths);
+        let mut stored = self.to_store(&paths);
         let (without_kept, mut kept) = (derive(&protected), BTreeMap::new());
-        for (address, service) in self.login.iter().flat_map(|(_, created)| &created.services) {
-            if let Some((route, service)) = self.taker(address, service, found, &paths, &without_kept) {
-                services.insert(address.clone(), service.to_owned());
+        for (address, path) in self.login.iter().flat_map(|(_, created)| &created.stored) {
+            let StoredPath::Protected(service) = path else { continue };
+            let Some(Orphan { service, taker }) = self.orphan(address, service, found, &paths, &without_kept)
+            else {
+                continue;
+            };
+            stored.insert(address.clone(), StoredPath::Protected(service.to_owned()));
+            if let Some(route) = taker {
                 kept.insert(address.clone(), route.route.key.clone());
                 protected.push(address.clone());
             }
@@ -176,14 +189,14 @@ impl Host<'_> {
         if wanted.login.is_empty() && says(Says::Nothing) && !says(Says::Login) {
             wanted = derive(&[String::new()]);
         }
-        if services.len() > LOGIN_SERVICES_MAX {
-            services.retain(|address, _| wanted.login.contains(address));
+        if stored.len() > LOGIN_SERVICES_MAX {
+            stored.retain(|address, _| address.is_empty() || wanted.login.contains(address));
         }
         let mut paths = Vec::from_iter(paths.into_iter().map(|(_, path)| path));
         for path in paths.iter_mut().filter(|path| path.says == Says::Public && wanted.protect(&path.start)) {
             path.says = Says::PublicInVain(InVain::AddressTaken);
         }
-        LoginPaths { paths, wanted, services, kept, left_open }
+        LoginPaths { paths, wanted, stored, kept, left_open }
     }
 
     /// Returns `None` for a path that the login has no say about.
@@ -252,47 +265,74 @@ impl Host<'_> {
         paths.any(|path| path.len() > 1 && path.starts_with('/') && is_within(address, path))
     }
 
-    /// Keeps the route of `/` open if it has only lost its annotation, so that an old manifest does not lock a site.
-    fn leave_open(&self, paths: &mut [(Found<'_>, HostPath)]) -> Option<RouteKey> {
-        let (login, created) = self.login?;
-        if self.present.protect("") || login.covers_url(&self.key.name, "/") {
-            return None;
-        }
-        let is_silent_root = |(found, path): &&(Found<'_>, HostPath)| {
-            let has_asked = path.route.namespace == self.key.namespace && created.lists(&path.route);
-            found.is_root() && path.says == Says::Nothing && !has_asked && !found.exposure.is_protected
-        };
-        let route = paths.iter().find(is_silent_root)?.1.route.clone();
-        for (_, path) in paths.iter_mut().filter(|(_, path)| path.route == route) {
-            path.says =
-                if path.address.is_some() { Says::Public } else { Says::PublicInVain(InVain::NoAddress) };
-        }
-        Some(route)
+    fn stored(&self, address: &str) -> Option<&StoredPath> {
+        self.login?.1.stored.get(address)
     }
 
-    /// The Service of each protected address. That of `/` matters only if a wildcard leads there too.
-    fn services(&self, paths: &[(Found<'_>, HostPath)]) -> BTreeMap<String, String> {
-        let mut services = BTreeMap::new();
-        for (found, path) in paths.iter().filter(|(_, path)| path.is_protected()) {
-            let Some(address) = &path.address else { continue };
-            let stored = || self.login?.1.services.get(address).cloned();
-            let Some(service) = found.exposure.backend().or_else(stored) else { continue };
-            if !address.is_empty() || self.wildcards.iter().any(|wildcard| wildcard.leads_to(&service)) {
-                services.insert(address.clone(), service);
+    /// Keeps `/` open if its route has only lost its annotation, so that an old manifest does not lock a site. The other paths
+    /// that were public stay so with it. Returns their positions.
+    fn leave_open(&self, paths: &mut [(Found<'_>, HostPath)]) -> BTreeSet<(usize, usize)> {
+        let is_silent = |found: &Found<'_>, path: &HostPath| {
+            path.says == Says::Nothing
+                && path.route.namespace == self.key.namespace
+                && !found.exposure.is_protected
+                && self
+                    .index
+                    .object(path.route.kind, &path.route.key())
+                    .is_some_and(|own| own.annotation(PUBLIC).is_none())
+        };
+        let was_public = |path: &HostPath, address: &str| matches!(self.stored(address), Some(StoredPath::Public(route)) if *route == route_entry(&path.route));
+        let is_narrow = self.login.is_some_and(|(login, _)| !login.covers_url(&self.key.name, "/"));
+        let mut left_open = BTreeSet::new();
+        if !is_narrow
+            || !paths
+                .iter()
+                .any(|(found, path)| found.is_root() && was_public(path, "") && is_silent(found, path))
+        {
+            return left_open;
+        }
+        for (found, path) in paths {
+            // A pattern is not stored, and goes with the `/` of its route.
+            if was_public(path, path.address.as_deref().unwrap_or_default()) && is_silent(found, path) {
+                path.says =
+                    if path.address.is_some() { Says::Public } else { Says::PublicInVain(InVain::NoAddress) };
+                left_open.insert(path.position);
             }
         }
-        services
+        left_open
     }
 
-    /// Returns the public route that would serve a stored address whose own route is gone, and the Service to store for it.
-    fn taker<'f, 's>(
+    /// Returns what to remember of the paths that have a route. The Service of `/` matters only if a wildcard leads there too.
+    fn to_store(&self, paths: &[(Found<'_>, HostPath)]) -> BTreeMap<String, StoredPath> {
+        let is_site_public = paths.iter().any(|(found, path)| found.is_root() && path.says == Says::Public);
+        let mut stored = BTreeMap::new();
+        for (found, path) in paths {
+            let Some(address) = &path.address else { continue };
+            if path.says == Says::Public && is_site_public {
+                stored.entry(address.clone()).or_insert_with(|| StoredPath::Public(route_entry(&path.route)));
+            } else if path.is_protected() {
+                let service = match (found.exposure.backend(), self.stored(address)) {
+                    (Some(service), _) => service,
+                    (None, Some(StoredPath::Protected(service))) => service.clone(),
+                    (None, _) => continue,
+                };
+                if !address.is_empty() || self.wildcards.iter().any(|wildcard| wildcard.leads_to(&service)) {
+                    stored.insert(address.clone(), StoredPath::Protected(service));
+                }
+            }
+        }
+        stored
+    }
+
+    /// Judges a stored protected address. Returns `None` if it has a route, or can be forgotten.
+    fn orphan<'f, 's>(
         &'f self,
         address: &str,
         service: &'s str,
         found: &[Found<'_>],
         paths: &[(Found<'f>, HostPath)],
         addresses: &Addresses,
-    ) -> Option<(&'f Exposed, &'s str)> {
+    ) -> Option<Orphan<'f, 's>> {
         let in_vain = paths.iter().filter(|(_, path)| matches!(path.says, Says::PublicInVain(_)));
         let in_vain = BTreeSet::from_iter(in_vain.map(|(found, _)| found.position));
         let names_it = |path: &Found<'_>| {
@@ -314,14 +354,18 @@ impl Host<'_> {
                 .wildcards
                 .iter()
                 .find(|path| path.leads_to(service))
-                .map(|path| (path.route, service));
+                .map(|path| Orphan { service, taker: Some(path.route) });
+        }
+        if addresses.protect(address) {
+            // A login for the whole site may be reverted.
+            return (service == ANY_SERVICE).then_some(Orphan { service, taker: None });
         }
         // A public route whose Service is missing may be about to get that of the path back.
         let (taker, _) = above.find(|(found, path)| {
             !path.is_protected() && (found.leads_to(service) || !forwards(&found.exposure.service))
         })?;
         let service = if taker.leads_to(service) { ANY_SERVICE } else { service };
-        (!addresses.protect(address)).then_some((taker.route, service))
+        Some(Orphan { service, taker: Some(taker.route) })
     }
 }
 

@@ -13,7 +13,7 @@ use super::view::{Routed, RoutingView};
 use crate::RouteKey;
 use crate::model::Projection;
 use crate::routing::model::login::{Created, LoginRequest};
-use crate::routing::model::login_paths::{LoginPaths, Says};
+use crate::routing::model::login_paths::{HostPath, LoginPaths, Says};
 use crate::routing::model::{
     Application, Exposed, Exposure, HoldReason, Notice, Required, RouteIdentity, RouteState, TokenCheck,
     Wakes, matches_all,
@@ -96,8 +96,11 @@ impl Index {
         for (key, routes) in &mut all {
             routes.paths = view.login_paths.get(key);
         }
-        for routed in &view.exposed {
-            for exposure in routed.exposed.named() {
+        for (position, routed) in view.exposed.iter().enumerate() {
+            // The rule for the other spellings of a path is not the route's own.
+            let own =
+                routed.exposed.named().iter().enumerate().filter(|(_, own)| !own.path.is_for_spellings());
+            for (own, exposure) in own {
                 let Some((host, keys)) = by_host.get_key_value(exposure.host.as_deref().unwrap_or_default())
                 else {
                     continue;
@@ -110,7 +113,7 @@ impl Index {
                     let is_listed = route.key.namespace == key.namespace && created.lists(&route.key);
                     let routes = all.entry((*key).clone()).or_default();
                     let is_left_open =
-                        routes.paths.is_some_and(|paths| paths.left_open.as_ref() == Some(&route.key));
+                        routes.paths.is_some_and(|paths| paths.left_open.contains(&(position, own)));
                     if is_left_open || !self.relies_on_login(&routed.exposed, exposure, host, is_listed) {
                         routes.others.insert(&route.key);
                     } else if routes.relying.last().is_none_or(|(last, _)| *last != route) {
@@ -225,7 +228,9 @@ impl Index {
         let oldest =
             paths.iter().min_by_key(|path| view.exposed[path.position.0].exposed.claimant(&key.name));
         let is_holder = oldest.is_some_and(|oldest| oldest.route.namespace == key.namespace);
-        let silent = paths.iter().filter(|path| path.says == Says::Nothing);
+        let is_new =
+            |path: &HostPath| !self.memory.logins.open_sites.contains(&(key.clone(), path.route.clone()));
+        let silent = paths.iter().filter(|path| path.says == Says::Nothing && is_new(path));
         silent
             .filter(|path| is_holder || path.route.namespace == key.namespace)
             .map(|path| path.position.0)

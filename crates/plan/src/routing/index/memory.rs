@@ -115,6 +115,9 @@ pub(crate) struct LoginMemory {
     pub(crate) unneeded_since: BTreeMap<Key, Moment>,
     /// When each application was created or deleted, until the watch shows a change of it.
     pub(crate) unseen_writes: BTreeMap<Key, Moment>,
+    /// The routes that were served without a login when one was refused for their sake, by the key of that login. An outage of
+    /// their Service then does not make them look new.
+    pub(crate) open_sites: BTreeSet<(Key, RouteKey)>,
     /// The audience that a path of each host required at the start, until an application of the cluster has it.
     pub(crate) earlier: BTreeMap<String, String>,
     /// The change counter and the time at which each zone was last queued, to see where another tool's record leads.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::Index;
 use super::view::RoutingView;
-use crate::routing::model::{Exposure, Matching, Path, PathKind, RouteState, TokenCheck};
+use crate::routing::model::{Exposed, Exposure, Matching, Path, PathKind, RouteState, TokenCheck};
 
 /// The address of each protected path other than `/`, by host, with its check. A closed path has none.
 type Protected = BTreeMap<String, BTreeMap<String, Option<TokenCheck>>>;
@@ -49,18 +49,22 @@ impl Index {
         }
     }
 
+    fn is_observed(&self, route: &Exposed) -> bool {
+        self.row(route.route.key.kind, &route.route.key.key()).is_some_and(|row| row.is_observed)
+    }
+
     fn protected_addresses(&self, view: &RoutingView) -> Protected {
         let mut all = Protected::new();
         // `closed_paths` has wider rules for a published class, and a published Gateway has one login for a host.
         let routes = view.exposed.iter().map(|routed| &routed.exposed).filter(|route| {
             route.access.is_some()
                 && route.standing != RouteState::Going
-                && !route.is_paused()
+                && (!route.is_paused() || route.address.is_some() && !self.is_observed(route))
                 && !route.is_published
                 && route.mark_rules.is_none()
         });
         for exposure in routes.flat_map(|route| route.named()).filter(|path| path.is_protected) {
-            if let (Some(host), Some(address)) = (&exposure.host, exposure.path.address())
+            if let (Some(host), Some(address)) = (&exposure.host, start_of(&exposure.path))
                 && !address.is_empty()
             {
                 let check = exposure.origin.access.as_deref().cloned();
@@ -78,13 +82,22 @@ impl Index {
     }
 }
 
+/// Returns the address of a path. A pattern such as `/admin(/|$)(.*)` counts as the path that it starts with, if it matches that.
+fn start_of(path: &Path) -> Option<String> {
+    if let Some(address) = path.address() {
+        return Some(address.to_owned());
+    }
+    let start = path.literal_start();
+    let is_whole = path.matches(&start) || path.matches(&format!("{start}/"));
+    (is_whole && Path::new(PathKind::Prefix, &start).address().is_some()).then_some(start)
+}
+
 /// Returns the path that would get the other spellings of an address, with the position of its route, if that path is public.
 fn public_above<'v>(address: &str, paths: &[(usize, &'v Exposure)]) -> Option<(usize, &'v Exposure)> {
     let below = Path::new(PathKind::Prefix, address);
     let is_above = |exposure: &Exposure| match exposure.path.address() {
-        Some(own) if own.eq_ignore_ascii_case(address) => {
-            !exposure.is_protected && exposure.path.kind != PathKind::Exact
-        }
+        // A route for the same address gets only its own spelling, and leaves the others to the route above it.
+        Some(own) if own.eq_ignore_ascii_case(address) => false,
         Some(_) => {
             Path { text: exposure.path.text.to_ascii_lowercase(), ..exposure.path.clone() }.may_cover(&below)
         }
@@ -94,7 +107,5 @@ fn public_above<'v>(address: &str, paths: &[(usize, &'v Exposure)]) -> Option<(u
     let nearest = above.max_by_key(|(_, exposure)| {
         (exposure.path.address().map_or(0, str::len), !exposure.is_default, !exposure.is_protected)
     })?;
-    // Two routes for one address are a conflict, which the rules settle by themselves.
-    let is_same = nearest.1.path.address().is_some_and(|own| own.len() == address.len());
-    (!nearest.1.is_protected && !is_same).then_some(*nearest)
+    (!nearest.1.is_protected).then_some(*nearest)
 }

@@ -78,7 +78,7 @@ pub(crate) struct Created {
     /// The entries of [`LOGIN_ROUTES`].
     pub(crate) routes: BTreeSet<String>,
     /// The entries of [`LOGIN_PATHS`], by address.
-    pub(crate) services: BTreeMap<String, String>,
+    pub(crate) stored: BTreeMap<String, StoredPath>,
     /// The paths that its spec has on its host.
     pub(crate) addresses: Vec<String>,
     /// Whether it has, or has had, an object in Cloudflare.
@@ -106,7 +106,7 @@ impl Created {
             size: admitted.size(),
             edit: LoginEdit::of(application),
             routes: routes.map(str::to_owned).collect(),
-            services: services(application.annotation(LOGIN_PATHS).unwrap_or_default()),
+            stored: stored_paths(application.annotation(LOGIN_PATHS).unwrap_or_default()),
             addresses: addresses(application),
             has_object: kinds::kind(APPLICATION_KIND).is_some_and(|kind| {
                 kind.external_id(application).or(application.status_str(kind.identity.status)).is_some()
@@ -134,16 +134,37 @@ fn addresses(application: &Resource) -> Vec<String> {
     all.filter(|(own, _)| *own == host).map(|(_, path)| path.to_owned()).collect()
 }
 
-fn services(annotation: &str) -> BTreeMap<String, String> {
+/// What a login remembers of an address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum StoredPath {
+    /// It is protected, and leads to this Service.
+    Protected(String),
+    /// It is public beside a public `/`, in the route with this [`route_entry`].
+    Public(String),
+}
+
+/// Starts the value of a public address in [`LOGIN_PATHS`].
+const PUBLIC_IN: &str = "public:";
+
+fn stored_paths(annotation: &str) -> BTreeMap<String, StoredPath> {
+    let read = |value: &str| match value.strip_prefix(PUBLIC_IN) {
+        Some(route) => StoredPath::Public(route.to_owned()),
+        None => StoredPath::Protected(value.to_owned()),
+    };
     let entries = annotation.split(',').filter_map(|entry| entry.split_once('='));
-    entries.map(|(path, service)| (path.trim_end_matches('/').to_owned(), service.to_owned())).collect()
+    entries.map(|(path, value)| (path.trim_end_matches('/').to_owned(), read(value))).collect()
 }
 
 /// The value of [`LOGIN_PATHS`], unless it would be empty.
-pub(crate) fn path_entries(services: &BTreeMap<String, String>) -> Option<String> {
-    let entries =
-        services.iter().map(|(address, service)| format!("/{}={service}", address.trim_start_matches('/')));
-    (!services.is_empty()).then(|| Vec::from_iter(entries).join(","))
+pub(crate) fn path_entries(stored: &BTreeMap<String, StoredPath>) -> Option<String> {
+    let entries = stored.iter().map(|(address, path)| {
+        let address = if address.is_empty() { "/" } else { address };
+        match path {
+            StoredPath::Protected(service) => format!("{address}={service}"),
+            StoredPath::Public(route) => format!("{address}={PUBLIC_IN}{route}"),
+        }
+    });
+    (!stored.is_empty()).then(|| Vec::from_iter(entries).join(","))
 }
 
 /// The entry of a route in [`LOGIN_ROUTES`].

@@ -3,8 +3,9 @@
 //! At Cloudflare the longest address decides. So the login lists each protected path that lies below a public one, and the bypass
 //! each public path that lies below a protected one. An address is a path without its final slash, and is empty for `/`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::login::StoredPath;
 use crate::RouteKey;
 use crate::limits::LOGIN_DESTINATIONS_MAX;
 
@@ -60,12 +61,12 @@ pub(crate) struct LoginPaths {
     /// Without those that a user's application decides about.
     pub(crate) paths: Vec<HostPath>,
     pub(crate) wanted: Addresses,
-    /// The Service of each protected address, to be stored on the login.
-    pub(crate) services: BTreeMap<String, String>,
+    /// What the login is to remember.
+    pub(crate) stored: BTreeMap<String, StoredPath>,
     /// The protected addresses whose route is gone, each with the public route that would serve it.
     pub(crate) kept: BTreeMap<String, RouteKey>,
-    /// The route of `/`, if that stays open although it no longer says that it is public.
-    pub(crate) left_open: Option<RouteKey>,
+    /// The positions of the paths that stay open although they no longer say that they are public.
+    pub(crate) left_open: BTreeSet<(usize, usize)>,
 }
 
 /// Whether a path is an address or lies below it. Access ignores case.

@@ -31,7 +31,7 @@ pub(super) fn needs_list(member: &Member) -> bool {
 fn path_conflict(member: &Member) -> Option<Hold> {
     let (own, other) = member.progress.overridden.as_deref()?.first()?;
     let message = format!(
-        "another application already decides about {own:?}, as {other:?}; delete that one, or remove annotation {LOGIN} or \
+        "{own:?} is left to the existing application for {other:?}; delete that one, or remove annotation {LOGIN} or \
          {PUBLIC} from the path's route"
     );
     Some(Hold {
@@ -41,9 +41,22 @@ fn path_conflict(member: &Member) -> Option<Hold> {
     })
 }
 
+/// Returns the object without those paths, or `None` if it would have no address.
+fn without_overridden(ApplyTask { member, context, .. }: &ApplyTask<'_>) -> Option<Desired> {
+    let is_overridden = |uri: &str| member.progress.overridden.iter().flatten().any(|(own, _)| own == uri);
+    Desired::of(member.kind, &without_addresses(&member.object.spec, is_overridden)?, &context.parents).ok()
+}
+
+/// Returns the object to create in place of the spec's, if another application decides about some of its paths. Its domain
+/// identifies it, and so must stay.
+pub(super) fn narrowed(task: &ApplyTask<'_>) -> Result<Option<Desired>, Hold> {
+    let Some(hold) = path_conflict(task.member) else { return Ok(None) };
+    without_overridden(task).filter(|desired| desired.key == task.desired.key).map(Some).ok_or(hold)
+}
+
 /// Plans an update without the new paths that another application decides about. The rest of it may take access away.
 pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
-    let ApplyTask { member, context, .. } = *task;
+    let member = task.member;
     if needs_list(member) {
         match &member.found {
             Observed::Unread => return Ok(Step::Reading),
@@ -54,10 +67,7 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
         }
     }
     let Some(hold) = path_conflict(member) else { return opening::update(task, live, external) };
-    let is_overridden = |uri: &str| member.progress.overridden.iter().flatten().any(|(own, _)| own == uri);
-    // Without any address, the application would have to stay as it is.
-    let spec = without_addresses(&member.object.spec, is_overridden).ok_or_else(|| hold.clone())?;
-    let desired = Desired::of(member.kind, &spec, &context.parents).map_err(|_| hold.clone())?;
+    let desired = without_overridden(task).ok_or_else(|| hold.clone())?;
     match opening::update(&ApplyTask { desired: &desired, ..*task }, live, external)? {
         Step::Done => Err(hold),
         step => Ok(step),
@@ -66,9 +76,6 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
 
 /// Fails if a new application would take a host from another.
 pub(super) fn ensure_uncovered(member: &Member) -> Result<(), Hold> {
-    if let Some(hold) = path_conflict(member) {
-        return Err(hold);
-    }
     let Some(address) = &member.progress.covered_by else { return Ok(()) };
     let message = format!(
         "another application already covers the host, as {address:?}; use another host, or replace annotation {LOGIN} with \

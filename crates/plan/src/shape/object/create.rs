@@ -97,7 +97,12 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
             no_create_in_flight(task, began)?;
             neighbours::ensure_may_join(task)?;
             covered::ensure_uncovered(member)?;
-            create(task, (intent, began), Vec::new())
+            let narrowed = covered::narrowed(task)?;
+            create(
+                &ApplyTask { desired: narrowed.as_ref().unwrap_or(desired), ..*task },
+                (intent, began),
+                Vec::new(),
+            )
         }
         Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
         Err(hold) => identical::adopt_or(task, hold).map_err(|hold| neighbours::explain(task, hold)),

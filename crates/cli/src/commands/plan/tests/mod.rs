@@ -19,6 +19,7 @@ mod ingresses;
 pub(crate) mod job;
 mod limits;
 mod lists;
+mod login_paths;
 mod logins;
 mod missing_crd;
 mod neighbours;

@@ -95,12 +95,10 @@ fn a_public_path_excuses_nothing_else_of_its_host() {
         let unasked = N8N.replace("kflare.dev/login: \"you@example.com\"", "example.com/team: a");
         let dropped = gate(world, &["--allow-public", N8N_PATHS], &unasked).await;
         dropped.fails(&["no route would ask for the login of n8n.example.com any more"]);
-        let bypass = String::from_iter(
-            N8N.split_inclusive("\n---\n").filter(|part| part.contains("decision: bypass")),
-        );
-        let locked = gate(world, &["--delete", "--allow-public", N8N_PATHS], &bypass).await;
+        let silent = N8N.replace("kflare.dev/public: \"true\"", "example.com/team: a");
+        let locked = gate(world, &["--allow-public", N8N_PATHS], &silent).await;
         locked.fails(&["--fail-on down: callers of ", "n8n.example.com/webhook"]);
-        gate(world, &["--delete"], &bypass).await.passes(&["gets a login"]);
+        gate(world, &[], &silent).await.passes(&["gets a login"]);
         // A host that has nothing but this path.
         let hook = ingress(CLASS, "web", "").replace("path: /,", "path: /hook,");
         gate(world, &[], &hook).await.fails(&["strangers would reach shop.example.com/hook;"]);

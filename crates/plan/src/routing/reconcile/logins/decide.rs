@@ -21,7 +21,7 @@ use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::model::login::{
     Created, LoginEdit, LoginRequest, path_entries, route_entry, spec_digest,
 };
-use crate::routing::model::login_paths::LoginPaths;
+use crate::routing::model::login_paths::{LoginPaths, Says};
 use crate::routing::model::{Application, Moment};
 use crate::routing::reconcile::UnitContext;
 use crate::routing::source::declared_hosts;
@@ -100,6 +100,7 @@ impl<'a, 'c> Planner<'a, 'c> {
             self.warn_of_closed(key, paths, is_working);
         }
         if !is_working {
+            self.remember_open_sites(key, routes);
             self.warn_of_withheld(key, routes);
         }
         self.plan_bypass(key, routes);
@@ -167,6 +168,9 @@ impl<'a, 'c> Planner<'a, 'c> {
             Ok(mut body) => {
                 body["metadata"]["annotations"] =
                     json!({ LOGIN_ROUTES: joined(&routes.iter().map(route_entry).collect()) });
+                if let Some(entries) = paths.and_then(|paths| path_entries(&paths.stored)) {
+                    body["metadata"]["annotations"][LOGIN_PATHS] = entries.into();
+                }
                 let write =
                     ApplicationWrite { verb: Verb::Create, key: key.clone(), body, routes: routes.clone() };
                 self.logins.writes.push_back(write);
@@ -280,10 +284,10 @@ impl<'a, 'c> Planner<'a, 'c> {
         let former = asking.chain(routes.relying.iter().map(|(route, _)| &route.key));
         let former = former.filter(|route| route.namespace == key.namespace && created.lists(route));
         let listed: BTreeSet<String> = agreeing.iter().chain(former).map(route_entry).collect();
-        let services = routes.paths.map(|paths| paths.services.clone()).unwrap_or_default();
+        let stored = routes.paths.map(|paths| paths.stored.clone()).unwrap_or_default();
         let addresses = self.next_addresses(key, created, routes.paths);
         if fields.is_none()
-            && (&listed, &services, &addresses) == (&created.routes, &created.services, &created.addresses)
+            && (&listed, &stored, &addresses) == (&created.routes, &created.stored, &created.addresses)
         {
             return;
         }
@@ -295,7 +299,7 @@ impl<'a, 'c> Planner<'a, 'c> {
             &addresses,
             before.found().map_or(&Value::Null, |before| &before.spec),
         );
-        let annotations = json!({ LOGIN_ROUTES: joined(&listed), LOGIN_PATHS: path_entries(&services) });
+        let annotations = json!({ LOGIN_ROUTES: joined(&listed), LOGIN_PATHS: path_entries(&stored) });
         self.write(
             Verb::Patch,
             key,
@@ -324,7 +328,10 @@ impl<'a, 'c> Planner<'a, 'c> {
         routes: &LoginRoutes<'_>,
     ) {
         let index = &*self.cx.index;
+        let mut public =
+            routes.paths.iter().flat_map(|paths| &paths.paths).filter(|path| path.says == Says::Public);
         let is_given_up = !created.has_object
+            || public.any(|path| !path.start.is_empty() && created.addresses.contains(&path.start))
             || routes.have_no_address() && !routes.asking.is_empty()
             || routes.others.iter().any(|route| route.namespace == key.namespace && created.lists(route));
         // The user's application gets the object in Cloudflare, so nothing that relies on it is opened.

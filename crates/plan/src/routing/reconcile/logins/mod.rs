@@ -10,7 +10,7 @@ mod room;
 mod spec;
 mod warnings;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use cf_api::budget::Class;
 use kinds::names::login_host;
@@ -45,6 +45,8 @@ pub(super) struct Logins {
     notices: BTreeMap<RouteKey, Vec<Notice>>,
     /// The zones to list, each with the change counter that the list must have seen.
     zones: BTreeMap<String, u64>,
+    /// The routes for whose sake a login is refused.
+    open_sites: BTreeSet<(Key, RouteKey)>,
     /// When to reconcile again without an event.
     due: Option<Moment>,
     /// The change counter of the routes that the writes were planned for.
@@ -67,6 +69,7 @@ impl Logins {
             logins.warn(route, warning.clone());
         }
         cx.index.memory_mut().logins.unneeded_since = unneeded_since;
+        cx.index.memory_mut().logins.open_sites = std::mem::take(&mut logins.open_sites);
         logins.ask_zones(cx);
         Ok(Self { routes_changed: cx.index.objects_changed(), ..logins })
     }

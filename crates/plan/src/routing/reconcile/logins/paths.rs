@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use super::ApplicationWrite;
 use super::decide::Planner;
 use crate::model::Verb;
+use crate::routing::index::ManagedTunnel;
 use crate::routing::index::logins::LoginRoutes;
 use crate::routing::model::Application;
 use crate::routing::model::login::{Created, bypass_of};
@@ -54,11 +55,17 @@ impl<'a> Planner<'a, '_> {
             .unwrap_or_default()
     }
 
-    /// Whether the tunnel of a path has the rules that its route asks for now.
+    /// The tunnels that may serve a path. The route's own is unknown while it is paused or invalid.
+    pub(super) fn tunnels(&self, path: &HostPath) -> impl Iterator<Item = &ManagedTunnel> {
+        let own = self.view.exposed[path.position.0].source.as_ref();
+        let all = self.cx.index.memory().served.iter();
+        all.filter(move |(source, tunnel)| own.map_or_else(|| tunnel.ours().is_some(), |own| own == *source))
+            .map(|(_, tunnel)| tunnel)
+    }
+
+    /// Whether those have the rules that its route asks for now.
     pub(super) fn has_rules(&self, path: &HostPath) -> bool {
-        let (index, routed) = (&*self.cx.index, &self.view.exposed[path.position.0]);
-        let Some(tunnel) = routed.source.as_ref().and_then(|source| index.of(source)) else { return true };
-        tunnel.rules.at >= Some(index.since(&path.route)) || index.is_preview() && tunnel.rules.at.is_none()
+        self.tunnels(path).all(|tunnel| tunnel.rules.at >= Some(self.cx.index.since(&path.route)))
     }
 
     /// Whether Access may let more requests through. The rules must refuse the other spellings of the protected paths first.

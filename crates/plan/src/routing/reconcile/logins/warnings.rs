@@ -51,14 +51,26 @@ fn cause(why: InVain) -> String {
 impl Planner<'_, '_> {
     /// Whether the tunnel passes on the requests for a path without a token.
     fn is_served_openly(&self, path: &HostPath) -> bool {
-        let routed = &self.view.exposed[path.position.0];
-        let exposure = &routed.exposed.named()[path.position.1];
-        let tunnel = routed.source.as_ref().and_then(|source| self.cx.index.of(source));
-        tunnel.and_then(|tunnel| tunnel.rules.synced.as_deref()).into_iter().flatten().any(|rule| {
+        let exposure = &self.view.exposed[path.position.0].exposed.named()[path.position.1];
+        self.tunnels(path).filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten().any(|rule| {
             (&rule.host, &rule.path) == (&exposure.host, &exposure.expression)
                 && forwards(&rule.service)
                 && !rule.is_protected
         })
+    }
+
+    fn is_open_site(&self, key: &Key, path: &HostPath) -> bool {
+        self.is_served_openly(path)
+            || self.cx.index.memory().logins.open_sites.contains(&(key.clone(), path.route.clone()))
+    }
+
+    /// Notes the routes that a login which is asked for would lock.
+    pub(super) fn remember_open_sites(&mut self, key: &Key, routes: &LoginRoutes<'_>) {
+        for path in routes.paths.iter().flat_map(|paths| paths.outside()) {
+            if !routes.asking.is_empty() && self.is_open_site(key, path) {
+                self.logins.open_sites.insert((key.clone(), path.route.clone()));
+            }
+        }
     }
 
     /// Whether a new login is known to lock no path that visitors use without one. If it would, its own paths get a Warning.
@@ -69,12 +81,14 @@ impl Planner<'_, '_> {
         if !paths.outside().all(|path| self.has_rules(path)) {
             return false;
         }
-        let Some(served) = paths.outside().find(|path| self.is_served_openly(path)) else { return true };
+        let Some(served) = paths.outside().find(|path| self.is_open_site(key, path)) else { return true };
+        let is_held = self.view.exposed[served.position.0].exposed.is_held();
         let why = format!(
-            "its login would also lock path {:?} of {}, which is served without one; {}",
+            "its login would also lock path {:?} of {}, which is served without one; {}{}",
             served.text,
             served.route.member(),
-            fix_for(served)
+            fix_for(served),
+            if is_held { ", and see that it is neither paused nor invalid" } else { "" }
         );
         for path in paths.paths.iter().filter(|path| path.says == Says::Login) {
             self.logins.warn(&path.route, closed_path(&key.name, path, &why));
@@ -151,12 +165,14 @@ impl Planner<'_, '_> {
                 warnings.push((&path.route, text));
             }
         }
-        if let Some(route) = paths.left_open.as_ref().filter(|_| routes.need_login()) {
+        for path in
+            paths.paths.iter().filter(|path| routes.need_login() && paths.left_open.contains(&path.position))
+        {
             let text = format!(
                 "its paths stay public beside the login of host {host:?}; set annotation {PUBLIC} to \"true\" to keep that, \
                  or {LOGIN} to protect them"
             );
-            warnings.push((route, text));
+            warnings.push((&path.route, text));
         }
         for (route, text) in warnings {
             if self.stays(route) {

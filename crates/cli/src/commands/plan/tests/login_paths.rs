@@ -1,0 +1,82 @@
+//! Tests that the plan of public and protected paths on one host says what the operator then does.
+
+use std::fmt::Write as _;
+
+use expect_test::expect;
+use harness::edge::Edge;
+
+use super::super::gate::FailOn;
+use super::audiences::view;
+use super::gate::failures;
+use super::visitors::Edit::{self, Apply, Delete};
+use super::visitors::{HOST, carry_out, ingress, plan_of, resource, serving};
+use super::*;
+
+const LOGIN: &str = "kflare.dev/login: bob@example.com";
+const PUBLIC: &str = "kflare.dev/public: 'true'";
+
+fn route(name: &str, path: &str, annotations: &str) -> String {
+    let route = ingress("cloudflare-tunnel", "web", annotations).replace(HOST, "blog.example.com");
+    route.replace("name: shop,", &format!("name: {name},")).replace("path: /,", &format!("path: {path},"))
+}
+
+/// Plans and carries out each edit. Returns what the plan and its gate say, and who may then enter at `/` and `/admin`.
+async fn story(world: &mut World, edits: &[Edit]) -> String {
+    let mut text = String::new();
+    for edit in edits {
+        let findings = plan_of(world, edit).await;
+        let failed = failures(&findings, &[FailOn::Down, FailOn::Public, FailOn::NewPublic], "");
+        carry_out(world, edit).await;
+        let edge = Edge::new(&world.kubernetes, &world.cloudflare);
+        let entries = ["/", "/admin"].map(|path| edge.visit("blog.example.com", path));
+        writeln!(text, "{}gate: {failed:?}\nedge: {entries:?}\n", view(&findings)).unwrap();
+    }
+    text
+}
+
+#[test]
+fn a_login_on_a_path_of_a_served_site() {
+    serving(&route("site", "/", ""), false, async |world| {
+        let admin = route("admin", "/admin", LOGIN);
+        let edits = [
+            Apply(admin.clone()),
+            Apply(route("site", "/", PUBLIC)),
+            Delete(admin),
+            Apply(route("admin", "/admin", PUBLIC)),
+        ];
+        expect![[""]].assert_eq(&story(world, &edits).await);
+    });
+}
+
+#[test]
+fn a_path_is_opened_and_closed_again() {
+    serving(&route("site", "/", LOGIN), false, async |world| {
+        let edits = [
+            Apply(route("admin", "/admin", PUBLIC)),
+            Apply(route("admin", "/admin", LOGIN)),
+            Apply(route("site", "/", PUBLIC)),
+        ];
+        expect![[""]].assert_eq(&story(world, &edits).await);
+    });
+}
+
+#[test]
+fn an_application_that_is_deleted_with_its_route_stays() {
+    let spec = "domain: blog.example.com/admin, policies: [{policyRef: {name: staff}}]";
+    let admin =
+        resource("AccessApplication", "admin", spec) + &route("admin", "/admin", "kflare.dev/access: admin");
+    serving(&(route("site", "/", "") + &admin), false, async |world| {
+        expect![[""]].assert_eq(&story(world, &[Delete(admin.clone())]).await);
+    });
+}
+
+#[test]
+fn a_plan_of_everything_lists_the_paths_that_an_upgrade_opens() {
+    serving(&(route("site", "/", LOGIN) + &route("hook", "/hook", "")), false, async |world| {
+        // That is what an earlier release leaves: the annotation, and no bypass.
+        world.crash();
+        apply(world, &route("hook", "/hook", PUBLIC));
+        let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
+        expect![[""]].assert_eq(&view(&findings));
+    });
+}
