@@ -124,7 +124,7 @@ impl Created {
 
 /// The key of the application that opens the public paths of a login's host.
 pub(crate) fn bypass_of(login: &Key) -> Key {
-    Key::new(&login.namespace, &format!("{}{BYPASS_ENDING}", login.name))
+    Key::new(&login.namespace, format!("{}{BYPASS_ENDING}", login.name))
 }
 
 fn addresses(application: &Resource) -> Vec<String> {

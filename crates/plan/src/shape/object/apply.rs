@@ -9,7 +9,7 @@ use super::create::acquire;
 use super::delete::delete;
 use super::fold::ensure_complete;
 use super::rename::check_rename;
-use super::{balancing, covered, neighbours, parent_read, sub_resource};
+use super::{balancing, covered, neighbours, opening, parent_read, sub_resource};
 use crate::limits;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, host_claims, hosts,
@@ -92,8 +92,8 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     if let Some(step) = check_rename(task, live).map_err(|hold| neighbours::explain(task, hold))? {
         return Ok(step);
     }
-    let update = if member.kind.content_routes().is_some() { upload::update } else { covered::update };
-    match update(task, live, external)? {
+    let update = if member.kind.content_routes().is_some() { upload::update } else { opening::update };
+    match covered::update(task, |task| update(task, live, external))? {
         Step::Done => match (member.kind.hooks.checks.failing)(&member.object.spec, live) {
             Some((reason, why)) => {
                 let retry_after = Some(limits::POLL_INTERVAL_MAX);

@@ -5,9 +5,7 @@ use kinds::hooks::access_application::{ForeignAddresses, new_paths, without_addr
 use kinds::json::text;
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::names::{ACCESS, LOGIN, PUBLIC, is_login};
-use serde_json::Value;
 
-use super::opening;
 use crate::limits::POLL_INTERVAL_MIN;
 use crate::model::{ApplyTask, Desired, Hold, Member, Observed, Step, hold_from_fault};
 
@@ -55,7 +53,10 @@ pub(super) fn narrowed(task: &ApplyTask<'_>) -> Result<Option<Desired>, Hold> {
 }
 
 /// Plans an update without the new paths that another application decides about. The rest of it may take access away.
-pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+pub(super) fn update(
+    task: &ApplyTask<'_>,
+    plan: impl Fn(&ApplyTask<'_>) -> Result<Step, Hold>,
+) -> Result<Step, Hold> {
     let member = task.member;
     if needs_list(member) {
         match &member.found {
@@ -66,9 +67,9 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
             Observed::Seen(..) | Observed::Absent(_) => {}
         }
     }
-    let Some(hold) = path_conflict(member) else { return opening::update(task, live, external) };
+    let Some(hold) = path_conflict(member) else { return plan(task) };
     let desired = without_overridden(task).ok_or_else(|| hold.clone())?;
-    match opening::update(&ApplyTask { desired: &desired, ..*task }, live, external)? {
+    match plan(&ApplyTask { desired: &desired, ..*task })? {
         Step::Done => Err(hold),
         step => Ok(step),
     }

@@ -90,23 +90,26 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     }
     match taken {
         Ok(Some(step)) => Ok(step),
-        Ok(None) => {
-            if singleton::needs_no_write(task)? {
-                return Ok(claim(member, desired, context.parent));
-            }
-            no_create_in_flight(task, began)?;
-            neighbours::ensure_may_join(task)?;
-            covered::ensure_uncovered(member)?;
-            let narrowed = covered::narrowed(task)?;
-            create(
-                &ApplyTask { desired: narrowed.as_ref().unwrap_or(desired), ..*task },
-                (intent, began),
-                Vec::new(),
-            )
-        }
+        Ok(None) => create_unless_covered(task, (intent, began)),
         Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
         Err(hold) => identical::adopt_or(task, hold).map_err(|hold| neighbours::explain(task, hold)),
     }
+}
+
+/// Plans the create of an object that has no match in Cloudflare, as far as its neighbours allow.
+fn create_unless_covered(
+    task: &ApplyTask<'_>,
+    (intent, began): (Option<CreateIntent>, Option<Timestamp>),
+) -> Result<Step, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    if singleton::needs_no_write(task)? {
+        return Ok(claim(member, desired, context.parent));
+    }
+    no_create_in_flight(task, began)?;
+    neighbours::ensure_may_join(task)?;
+    covered::ensure_uncovered(member)?;
+    let narrowed = covered::narrowed(task)?;
+    create(&ApplyTask { desired: narrowed.as_ref().unwrap_or(desired), ..*task }, (intent, began), Vec::new())
 }
 
 /// Whether the outcome of an adoption shows, or may hide, an object that keeps the member from creating its own.
