@@ -164,6 +164,12 @@ pub(super) fn former(application: &Resource) -> Vec<&str> {
     stored(application).filter(|uri| !is_kept(uri)).collect()
 }
 
+/// Whether an application is about to give up an address.
+#[must_use]
+pub fn gives_up_address(application: &Resource) -> bool {
+    !former(application).is_empty()
+}
+
 /// Returns the spec with the former addresses as further destinations.
 pub(super) fn with_former_addresses(application: &Resource, successors: &[&Resource]) -> Value {
     let mut spec = application.spec.clone();

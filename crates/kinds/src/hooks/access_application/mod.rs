@@ -13,7 +13,7 @@ pub use self::addresses::{covers, split};
 use self::addresses::{is_private, is_public, normalized};
 pub(crate) use self::login::awaited_login;
 pub use self::login::{
-    BYPASS_SUFFIX, PATHS_SUFFIX, new_paths, overlaps, unprotected_hosts, without_addresses,
+    BYPASS_SUFFIX, PATHS_SUFFIX, gives_up_address, new_paths, overlaps, unprotected_hosts, without_addresses,
 };
 pub use self::login::{ForeignAddresses, is_protected_by, missing_login};
 pub use self::policies::is_opaque;

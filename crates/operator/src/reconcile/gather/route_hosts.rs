@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use kinds::hooks::access_application::gives_up_address;
 use kinds::json::text;
 use kinds::names::is_login;
 use kinds::names::routing::APPLICATION_KIND;
@@ -39,10 +40,11 @@ impl RouteHosts for OfIndex {
 }
 
 fn needs_rules(member: &Member) -> bool {
-    // Only a login for paths can have given up an address because of its routes.
+    // Only a login for paths can give up an address because of its routes.
     let is_for_paths = || is_login(&member.object) && text(&member.object.spec, "domain").contains('/');
+    let is_narrowed = || is_for_paths() && gives_up_address(&member.object);
     member.kind.balancing.is_some()
-        || member.kind.name == APPLICATION_KIND && (member.object.is_deleting() || is_for_paths())
+        || member.kind.name == APPLICATION_KIND && (member.object.is_deleting() || is_narrowed())
 }
 
 fn listed<T>(value: Option<T>) -> Lookup<T> {
