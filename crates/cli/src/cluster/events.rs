@@ -12,7 +12,7 @@ use operator::limits::NEW_LEADER_PERIOD;
 use plan::MemberId;
 use plan::model::finding::{Finding, Scope};
 use plan::routing::index::blocked_hosts;
-use plan::routing::model::events::{is_about_plain_http, is_about_standby};
+use plan::routing::model::events::{is_about_plain_http, is_about_standby, is_advice_for_host};
 use plan::trace::{Checked, HostCheck};
 use serde_json::Value;
 
@@ -123,6 +123,7 @@ impl Events {
             } else if !is_before_sync
                 || OUTLASTING_A_SYNC.contains(&event.reason)
                 || is_about_plain_http(event)
+                || is_advice_for_host(event)
                 || is_about_standby(event.reason)
             {
                 reasons.insert(event.reason);
@@ -221,6 +222,18 @@ mod tests {
             "note": note,
         }))
         .unwrap()
+    }
+
+    #[test]
+    fn advice_about_a_login_outlasts_a_sync() {
+        let finding = Finding::new(Reason::AnnotationNotEnforced, Scope::host("app.example.com"));
+        let mut events = vec![
+            event(Reason::AnnotationNotEnforced, "keeps the login", Some(&finding)),
+            event(Reason::CloudflareSynced, "synced", None),
+        ];
+        assert_eq!(standing(events.clone(), &[]).0, ["keeps the login"]);
+        events.push(event(Reason::WarningResolved, "resolved", Some(&finding)));
+        assert_eq!(standing(events, &[]).0, [""; 0]);
     }
 
     /// Takes Events from the oldest to the newest, and returns the notes that still apply.

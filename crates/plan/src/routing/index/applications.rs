@@ -115,7 +115,7 @@ impl Index {
         deleted
     }
 
-    /// Queues an Event for each path that a write of these rules has made public.
+    /// Queues an Event for each path that a write of these rules has made public, unless its route asks for that.
     pub(crate) fn report_opened(
         &mut self,
         source: &TunnelSource,
@@ -127,6 +127,9 @@ impl Index {
         let lifted =
             &checked(before).chain(protected(synced)).collect::<BTreeSet<_>>() - &protected(rules).collect();
         for Opened { url, route } in opened(before, rules, &lifted) {
+            if self.row(route.kind, &route.key()).is_some_and(|row| row.is_public) {
+                continue;
+            }
             let text = format!(
                 "{url:?} is now public; if it should need a login, set annotation {LOGIN} or {ACCESS}"
             );

@@ -129,3 +129,11 @@ pub fn is_about_plain_http(event: &Event) -> bool {
     event.reason == Reason::TLSIgnored
         && event.finding.as_ref().is_some_and(|finding| finding.step == Step::Zone)
 }
+
+/// Whether a Warning says that a host treats a path otherwise than its annotations ask. Its route is in sync all the same, so only an
+/// Event of its own ends it.
+#[must_use]
+pub fn is_advice_for_host(event: &Event) -> bool {
+    event.reason == Reason::AnnotationNotEnforced
+        && event.finding.as_ref().is_some_and(|finding| matches!(finding.scope, Scope::Hosts(_)))
+}

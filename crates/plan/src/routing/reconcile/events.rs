@@ -15,7 +15,9 @@ use crate::model::{Event, RouteKey, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::backend::{FAILED, UNAVAILABLE};
-use crate::routing::model::events::{annotations, is_about_plain_http, is_about_standby, resolved};
+use crate::routing::model::events::{
+    annotations, is_about_plain_http, is_about_standby, is_advice_for_host, resolved,
+};
 use crate::routing::model::{Exposed, Notice, RouteState, is_observed};
 
 impl Status {
@@ -77,10 +79,10 @@ impl Status {
         let subjects = BTreeSet::from_iter(new.iter().map(|it| subject(it)));
         let mut events = Vec::from_iter(new.into_iter().cloned());
         let standing = LazyCell::new(|| annotations(&current));
-        // Being in sync says nothing about the zone's name servers or settings, so only an Event of its own ends such a Warning.
-        let activated = reported
-            .ended
-            .extract_if(.., |old| old.reason == Reason::ZoneNotActive || is_about_plain_http(old));
+        // Being in sync says nothing about the zone's name servers or settings, or about a login, so only an Event of its own ends such a Warning.
+        let activated = reported.ended.extract_if(.., |old| {
+            old.reason == Reason::ZoneNotActive || is_about_plain_http(old) || is_advice_for_host(old)
+        });
         events.splice(..0, activated.map(|old| resolved(&old, &standing)));
         reported.ended.retain(|old| !is_done && !subjects.contains(&subject(old)));
         // The Event for being in sync ends all Warnings at once, so they wait for it if it is still to come.
