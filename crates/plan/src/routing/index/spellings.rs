@@ -96,8 +96,14 @@ fn start_of(path: &Path) -> Option<String> {
 fn public_above<'v>(address: &str, paths: &[(usize, &'v Exposure)]) -> Option<(usize, &'v Exposure)> {
     let below = Path::new(PathKind::Prefix, address);
     let is_above = |exposure: &Exposure| match exposure.path.address() {
-        // A route for the same address gets only its own spelling, and leaves the others to the route above it.
-        Some(own) if own.eq_ignore_ascii_case(address) => false,
+        // A route for the same address leaves the other spellings to the route above it. Only `^/admin` also gets `/admin;x`,
+        // unless the protected route has that expression too.
+        Some(own) if own.eq_ignore_ascii_case(address) => {
+            exposure.path.kind == PathKind::Expression
+                && !paths
+                    .iter()
+                    .any(|(_, other)| other.is_protected && other.expression == exposure.expression)
+        }
         Some(_) => {
             Path { text: exposure.path.text.to_ascii_lowercase(), ..exposure.path.clone() }.may_cover(&below)
         }
