@@ -9,8 +9,8 @@ use harness::budget;
 use harness::simulation::checker::visitors::Planner;
 use harness::simulation::{
     FIRST_ACCESS_SEED, FIRST_CHARTS_SEED, FIRST_CLASSES_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED,
-    FIRST_LOGIN_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, in_order,
-    request_log, run_seed, sweep,
+    FIRST_LOGIN_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PATHS_SEED,
+    FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
 };
 use operator::preview::Visitors;
 use plan::trace::VisitorChange;
@@ -79,6 +79,7 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(FIRST_CHARTS_SEED..FIRST_CHARTS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_LOGIN_SEED..FIRST_LOGIN_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_CLASSES_SEED..FIRST_CLASSES_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
+        .chain(FIRST_PATHS_SEED..FIRST_PATHS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().map(|(seed, _)| *seed))
         .filter(|seed| known.iter().all(|(failing, _)| failing != seed))
         .collect();

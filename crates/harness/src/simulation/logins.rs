@@ -14,7 +14,10 @@ pub(super) async fn judged(world: &World, sort: LoginSort) -> Problems {
     let mut problems = logins::excessive(world);
     // The routes of that sort have many other reasons not to work.
     if sort != LoginSort::Unruly {
-        problems.other.extend(logins::locked_out(world));
+        // Routes of that sort compete for paths, which only the model of paths can follow.
+        if sort != LoginSort::Paths {
+            problems.other.extend(logins::locked_out(world));
+        }
         problems.append(misjudged_people(world, Demand::Certainty).await);
     }
     problems

@@ -31,8 +31,8 @@ pub use self::fault_sweep::{Covered, FaultPlan, FaultSweep, InjectedFault, WATCH
 pub use self::generate::last_edit::Edit;
 pub use self::generate::{
     FIRST_ACCESS_SEED, FIRST_CHARTS_SEED, FIRST_CLASSES_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED,
-    FIRST_LOGIN_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED,
-    GeneratedWorld, draw,
+    FIRST_LOGIN_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PATHS_SEED,
+    FIRST_PUBLISHER_SEED, GeneratedWorld, draw,
 };
 pub(crate) use self::history::is_of_registry;
 pub use self::load::{LoadError, LoadProgress, LoadRun, RECORDS_MAX, RECORDS_MIN, Recovery, run_load};

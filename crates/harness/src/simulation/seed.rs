@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use super::checker::visitors::{Expects, Planner, misjudged_edit, run_watched};
+use super::checker::paths::PathWatch;
+use super::checker::visitors::{Expects, Planner, misjudged_edit, run_observed};
 use super::excuses::{self, Excuse};
 use super::generate::{
     FIRST_CHARTS_SEED, FIRST_CLASSES_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED,
@@ -12,7 +13,7 @@ use super::generate::{
 use super::phases::{end_phase, granted_phase, moved_phase, published_phase, quiet_phase};
 use super::problems::Problems;
 use super::{checker, log_watch, logins, mixed, pair, replacement, shrink};
-use crate::scenario::{Mode, Runner, Script, simulate};
+use crate::scenario::{Command, Mode, Runner, Script, simulate};
 use crate::world::World;
 
 /// One in this many small scenarios ends by deleting everything, which is slow and says little about routes.
@@ -111,13 +112,20 @@ fn attempt_planning<R>(
         let mut runner = Runner::new(script, mode).map_err(|error| Problems::other(error.to_string()))?;
         let only_moves = (FIRST_MOVES_SEED..FIRST_PAIR_SEED).contains(&drawn.seed);
         let expects = if only_moves { Expects::ServedHosts } else { Expects::Anything };
-        let gaps = Box::pin(run_watched(&mut runner, expects)).await;
+        let has_paths = LoginSort::of(drawn.seed) == Some(LoginSort::Paths);
+        let paths = has_paths.then(|| PathWatch::begin(&runner.world));
+        let after_step = |world: &World, command: &Command| {
+            if let Some(watch) = &paths {
+                watch.after_step(world, command);
+            }
+        };
+        let gaps = Box::pin(run_observed(&mut runner, expects, after_step)).await;
         let gaps = gaps.map_err(|failure| Problems::other(failure.to_string()))?;
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
         if drawn.seed >= FIRST_CHARTS_SEED && LoginSort::of(drawn.seed) != Some(LoginSort::Pair) {
-            problems = Box::pin(judge_one_cluster(world, drawn, planner)).await;
+            problems = Box::pin(judge_one_cluster(world, drawn, planner, paths)).await;
         } else if drawn.seed >= FIRST_PAIR_SEED {
             problems = Box::pin(pair::run(world)).await.map_err(|status| Problems::other(status.message))?;
         } else if only_moves {
@@ -136,7 +144,7 @@ fn attempt_planning<R>(
                 .map_err(|status| Problems::other(status.message))?;
             problems.append(checker::drawn_promises(world));
         } else {
-            problems = Box::pin(judge_one_cluster(world, drawn, planner)).await;
+            problems = Box::pin(judge_one_cluster(world, drawn, planner, paths)).await;
         }
         problems.append(gaps);
         if problems.is_empty() { Ok(read(world)) } else { Err(problems) }
@@ -148,13 +156,22 @@ fn attempt_planning<R>(
     lived.map_err(|error| Problems::other(error.to_string()))?
 }
 
-async fn judge_one_cluster(world: &mut World, drawn: &GeneratedWorld, planner: Option<Planner>) -> Problems {
+async fn judge_one_cluster(
+    world: &mut World,
+    drawn: &GeneratedWorld,
+    planner: Option<Planner>,
+    paths: Option<PathWatch>,
+) -> Problems {
     let mut problems = quiet_phase(world, drawn.is_repaired).await;
+    // The last edit may be one that the model of paths does not know.
+    if let Some(watch) = paths {
+        problems.append(watch.judge(world));
+    }
     let login_sort = LoginSort::of(drawn.seed);
     if let Some(sort) = login_sort {
         problems.append(Box::pin(logins::judged(world, sort)).await);
     }
-    let has_classes = drawn.seed >= FIRST_CLASSES_SEED;
+    let has_classes = drawn.seed >= FIRST_CLASSES_SEED && login_sort.is_none();
     if has_classes {
         problems.append(checker::logins::excessive(world));
     }

@@ -110,17 +110,30 @@ struct Inner {
 /// Runs after each write to Cloudflare, with the write's method and path.
 pub(crate) type OnWrite = Box<dyn FnMut(&str) + Send>;
 
-/// Holds the [`OnWrite`] of a cluster, across the restarts of its operator. Clones share it.
+/// Holds each [`OnWrite`] of a cluster, across the restarts of its operator. Clones share them.
 #[derive(Clone, Default)]
-pub(crate) struct WriteHook(Arc<Mutex<Option<OnWrite>>>);
+pub(crate) struct WriteHook(Arc<Mutex<Hooks>>);
+
+#[derive(Default)]
+struct Hooks {
+    current: Option<OnWrite>,
+    lasting: Vec<OnWrite>,
+}
 
 impl WriteHook {
+    /// Replaces the hook that was set last.
     pub(crate) fn set(&self, hook: Option<OnWrite>) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = hook;
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).current = hook;
+    }
+
+    /// Adds a hook that stays.
+    pub(crate) fn add(&self, hook: OnWrite) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).lasting.push(hook);
     }
 
     fn run(&self, write: &str) {
-        if let Some(hook) = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner) {
+        let Hooks { current, lasting } = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        for hook in current.iter_mut().chain(lasting) {
             hook(write);
         }
     }

@@ -13,7 +13,7 @@ use crate::commands::sandbox::adapters::for_seed;
 use crate::output::{Progress, Tone, terminal};
 
 /// Where each sort of scenario starts, besides the general one.
-const SORTS: [u64; 10] = [
+const SORTS: [u64; 11] = [
     simulation::FIRST_ACCESS_SEED,
     simulation::FIRST_CLUSTERS_SEED,
     simulation::FIRST_PUBLISHER_SEED,
@@ -24,6 +24,7 @@ const SORTS: [u64; 10] = [
     simulation::FIRST_CHARTS_SEED,
     simulation::FIRST_LOGIN_SEED,
     simulation::FIRST_CLASSES_SEED,
+    simulation::FIRST_PATHS_SEED,
 ];
 
 /// Shares `count` seeds among all sorts. The general one gets half of them, and what is left over.
@@ -128,7 +129,7 @@ mod tests {
     #[test]
     fn all_sorts_together_get_the_number_of_seeds_that_was_asked_for() {
         let counts = |count| Vec::from_iter(across_sorts(7, count).into_iter().map(Iterator::count));
-        assert_eq!(counts(2_000), [1_000, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100]);
+        assert_eq!(counts(2_000), [1_010, 90, 90, 90, 90, 90, 90, 90, 90, 90, 90, 90]);
         assert_eq!(counts(10), [10]);
         assert_eq!(across_sorts(7, 2_000)[1].start, simulation::FIRST_ACCESS_SEED + 7);
     }

@@ -258,8 +258,20 @@ pub(super) fn logins(world: &World, present: &[Route<'_>], owner: Name<'_>, host
     let is_disputed = reached.iter().any(disagrees);
     logins.extend(logins.is_empty().then(|| if is_required { CLOSED } else { PUBLIC }.to_owned()));
     logins.extend(is_disputed.then(|| CLOSED.to_owned()));
+    // A new route that says nothing waits for the login that another one asks for.
+    let is_waiting = |route: &&Route<'_>| {
+        let object = |[kind, namespace, name]: Name<'_>| {
+            world.kubernetes.get(kind, Some(namespace), name).unwrap_or_default()
+        };
+        !login_model::says_public(&object(route.chain[0]))
+            && present
+                .iter()
+                .any(|other| other.host == host && login_model::is_annotated(&object(other.chain[0])))
+    };
+    logins.extend(naming().any(is_waiting).then(|| CLOSED.to_owned()));
     // Which routes the application of `kflare.dev/login` must serve, and for whom, is judged in `logins`.
-    for application in login_model::applications(world).iter().filter(|found| found["spec"]["domain"] == host)
+    for application in
+        login_model::applications(world).iter().filter(|found| login_model::host_of(found) == host)
     {
         logins.extend(token_check(world, application, host).into_iter().chain([CLOSED.to_owned()]));
     }
@@ -294,8 +306,9 @@ fn token_check(world: &World, resource: &Value, host: &str) -> Option<String> {
     let live = world.cloudflare.objects_of("access-application").into_iter().find(|one| one.id == id)?.json;
     // A wildcard of Access covers one label.
     let wildcard = format!("*.{}", host.split_once('.')?.1);
-    let is_covered =
-        items(&live, "/destinations").iter().any(|one| one["uri"] == host || one["uri"] == wildcard);
+    // The login of a host whose `/` is public has only paths.
+    let is_covered = login_model::is_login(resource)
+        || items(&live, "/destinations").iter().any(|one| one["uri"] == host || one["uri"] == wildcard);
     is_covered.then(|| format!("{TEAM}/{}", text(&live, "/aud")))
 }
 

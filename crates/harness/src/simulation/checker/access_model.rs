@@ -113,6 +113,22 @@ impl Route<'_> {
             .map(|path| (host.clone(), path))
     }
 
+    /// Whether it matches a request, or is a wildcard with a path below it.
+    pub(super) fn overlaps(&self, host: &str, path: &str) -> bool {
+        self.matches(host, path)
+            || self.host != host && includes(self.host, host) && self.path.starts_with(path)
+    }
+
+    /// Whether it has the host and the path of another, and matches at least the same requests.
+    pub(super) fn replaces(&self, other: &Self) -> bool {
+        (self.host, self.path) == (other.host, other.path)
+            && (self.path_type == "Prefix" || self.path_type == other.path_type)
+    }
+
+    pub(super) fn shares_backend(&self, other: &Self) -> bool {
+        self.backends.iter().any(|backend| other.backends.contains(backend))
+    }
+
     pub(super) fn leads_to(&self, service: &str) -> bool {
         self.backends.iter().any(|backend| service.contains(&format!("//{backend}:")))
     }

@@ -8,6 +8,7 @@ use kinds::names::gateway::{CONTROLLER, PUBLISH_THROUGH};
 use serde_json::{Value, json};
 
 use super::super::object::{annotation, is_going, items, key, text};
+use super::access_model::or_else;
 use super::ingress_model::{covers, manages_records};
 use crate::world::TUNNEL;
 use crate::world::gateway::OTHER_CONTROLLER;
@@ -36,7 +37,12 @@ pub(super) fn owners(list: impl Fn(&str) -> Vec<Value>) -> Vec<Value> {
     for route in &routes {
         let rules = items(route, "/spec/rules").iter().enumerate();
         let rules = rules.filter(|(_, rule)| !has_no_effect(rule));
-        let paths: Value = rules.map(|(index, rule)| path(route, index, rule, &grants)).collect();
+        let mut paths = Vec::new();
+        for (index, rule) in rules {
+            let matches = or_else(items(rule, "/matches").iter(), &Value::Null);
+            paths.extend(matches.into_iter().map(|matched| path(route, (index, rule), matched, &grants)));
+        }
+        let paths = Value::from(paths);
         owners.push(owner(route, native.iter().flat_map(|gateway| attached(route, gateway)), &paths));
     }
     for gateway in others {
@@ -103,9 +109,9 @@ fn attached<'r>(route: &'r Value, gateway: &'r Value) -> impl Iterator<Item = &'
     hosts.filter(move |host| attaches && listener["hostname"].as_str().is_none_or(|name| covers(name, host)))
 }
 
-/// A rule as a path of an Ingress. A backend without a Service answers 500.
-fn path(route: &Value, index: usize, rule: &Value, grants: &[Value]) -> Value {
-    let (matched, home) = (&rule["matches"][0], &route["metadata"]["namespace"]);
+/// A match of a rule as a path of an Ingress. A backend without a Service answers 500.
+fn path(route: &Value, (index, rule): (usize, &Value), matched: &Value, grants: &[Value]) -> Value {
+    let home = &route["metadata"]["namespace"];
     // The first of the heaviest backends gets all requests.
     let backends = items(rule, "/backendRefs").iter().rev();
     let backend =

@@ -305,7 +305,11 @@ impl Traffic {
         // Closing one route of a published host gives it paths.
         let may_reject = path.contains("/../") && of_host().any(|one| one.leads_to.logins.len() > 1);
         let outcomes = same.flat_map(|one| one.leads_to.outcomes(rivals().map(|one| &one.leads_to)));
-        outcomes.chain(may_reject.then(|| "http_status:400".to_owned())).collect()
+        let mut outcomes = BTreeSet::from_iter(outcomes);
+        for protected in of_host().filter(|other| !other.leads_to.logins.contains(PUBLIC)) {
+            outcomes.extend(protected.outcomes_beside(first, path));
+        }
+        outcomes.into_iter().chain(may_reject.then(|| "http_status:400".to_owned())).collect()
     }
 
     /// Hosts and paths to ask for: each that is named, one below it and one beside all.
@@ -343,6 +347,20 @@ impl Path {
     /// Of what worlds draw, only one expression is none.
     fn is_usable(&self) -> bool {
         self.path != "/("
+    }
+
+    /// What a protected path can make of a request that `first` gets. Its login also covers what is below it in any case, and
+    /// its expression competes with the same one of the other kind of route.
+    fn outcomes_beside(&self, first: &Self, path: &str) -> BTreeSet<String> {
+        let is_below = path.split_at_checked(self.path.len()).is_some_and(|(start, rest)| {
+            start.eq_ignore_ascii_case(&self.path) && (rest.is_empty() || rest.starts_with('/'))
+        });
+        if is_below && self.path.len() > first.path.len() {
+            let backend = Backend { service: first.leads_to.service.clone(), ..self.leads_to.clone() };
+            return backend.outcomes(std::iter::empty());
+        }
+        let is_rival = self.path == first.path && self.kind == "RegularExpression" && self.fits(path);
+        if is_rival { self.leads_to.outcomes(std::iter::empty()) } else { BTreeSet::new() }
     }
 
     fn rank(&self) -> usize {

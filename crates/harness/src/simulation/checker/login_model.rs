@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::access_model::{Route, access_keys, routes};
 use super::ingress_model::hosts;
-use crate::simulation::history::{History, Versions};
+use crate::simulation::history::{History, Versions, named_ids};
 use crate::simulation::object::{annotation, is_going, items, key, label, text};
 use crate::world::World;
 
@@ -18,10 +18,26 @@ pub(super) const APPLICATION: &str = "AccessApplication";
 /// The public mail domains that the generator draws.
 const PUBLIC_DOMAINS: [&str; 1] = ["gmail.com"];
 
-/// Whether an AccessApplication is one that kflare keeps for the annotation.
+/// The host of an AccessApplication, whose domain may have a path.
+pub(super) fn host_of(application: &Value) -> &str {
+    text(application, "/spec/domain").split('/').next().unwrap_or_default()
+}
+
+/// Whether an AccessApplication is the login that kflare keeps for the annotation.
 pub(super) fn is_login(application: &Value) -> bool {
     label(application, CREATED_FOR) == CREATED_FOR_LOGIN
-        && application["metadata"]["name"] == application["spec"]["domain"]
+        && application["metadata"]["name"] == host_of(application)
+}
+
+/// Whether it is the one that kflare keeps for the public paths of a host with a login.
+pub(super) fn is_bypass(application: &Value) -> bool {
+    label(application, CREATED_FOR) == CREATED_FOR_LOGIN
+        && application["metadata"]["name"] == format!("{}.public", host_of(application))
+}
+
+/// Whether an AccessApplication names an object in Cloudflare.
+pub(super) fn has_object(application: &Value) -> bool {
+    !named_ids(APPLICATION, application).is_empty()
 }
 
 /// The applications that a cluster has for the annotation.
@@ -175,10 +191,29 @@ impl<'f> Routes<'f> {
         naming.filter_map(|(route, _)| self.facts.other(route.chain[0])).collect()
     }
 
-    /// Whether an application must stay. A route has the annotation, or has only lost it since the application was created.
+    /// Whether a login may stay for a path whose route is deleted or moved, because a route of the same Service would serve it.
+    pub(super) fn may_keep(&self, login: &Value, time: Timestamp) -> bool {
+        let present = Vec::from_iter(self.at(time));
+        let mut former = self.all.iter().filter(|(route, [_, end])| *end <= time && is_for(route, login));
+        former.any(|(route, [start, end])| {
+            let mut versions =
+                self.facts.other(route.chain[0]).into_iter().flat_map(|life| life.between(*start, *end));
+            let [.., (host, path)] = route.samples();
+            let is_opened =
+                present.iter().any(|(other, object)| other.replaces(route) && says_public(object));
+            versions.any(|version| !says_public(&version.object))
+                && !is_opened
+                && present
+                    .iter()
+                    .any(|(other, _)| other.shares_backend(route) && other.overlaps(&host, &path))
+        })
+    }
+
+    /// Whether an application must stay. A route has the annotation, or has only lost it since the application got its object.
     pub(super) fn hold(&self, login: &Versions, time: Timestamp) -> bool {
         let naming = self.of_login(login.last(), time);
-        let is_opened = naming.iter().any(|(_, object)| says_public(object));
+        let has_worked =
+            login.at(time).is_some_and(has_object) || login.ended() == Some(time) && has_object(login.last());
         naming.iter().filter(|(route, _)| !route.is_pending).any(|(route, object)| {
             let versions = self.facts.other(route.chain[0]).into_iter();
             let versions = versions.flat_map(|life| life.between(login.began(), time));
@@ -190,11 +225,13 @@ impl<'f> Routes<'f> {
                 })
                 .last();
             let lost_it_here = |former: &Value| asks_plainly(former) && former["spec"] == object["spec"];
-            asks_plainly(object) || !is_opened && last_word.is_some_and(lost_it_here)
+            let is_opened =
+                naming.iter().any(|(other, object)| other.path == route.path && says_public(object));
+            asks_plainly(object) || has_worked && !is_opened && last_word.is_some_and(lost_it_here)
         })
     }
 }
 
 fn is_for(route: &Route<'_>, login: &Value) -> bool {
-    route.host == text(login, "/spec/domain") && route.chain[0][1] == text(login, "/metadata/namespace")
+    route.host == host_of(login) && route.chain[0][1] == text(login, "/metadata/namespace")
 }

@@ -11,7 +11,9 @@ use serde_json::Value;
 
 use super::access::outcome;
 use super::failover::target;
-use super::login_model::{APPLICATION, Items, Routes, asks_plainly, is_login, says_public};
+use super::login_model::{
+    APPLICATION, Items, Routes, asks_plainly, has_object, host_of, is_login, says_public,
+};
 use super::products::json;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
@@ -48,9 +50,10 @@ fn deletion_by_kflare(login: &Versions) -> Option<&Version> {
     (deletion.author == Author::Client && is_login(&deletion.object)).then_some(deletion)
 }
 
-/// Whether a change is one of the application for a host.
+/// Whether a change is one of the application for a host, or for the protected paths of a public one.
 fn is_at(change: &Change, host: &str) -> bool {
-    change.object == IN_CLOUDFLARE && json(change)["domain"] == host
+    change.object == IN_CLOUDFLARE
+        && (json(change)["domain"] == host || json(change)["name"] == format!("{host} (protected paths)"))
 }
 
 /// The last change of each object that exists after these changes.
@@ -64,7 +67,7 @@ fn existing<'c>(changes: impl Iterator<Item = &'c Change>) -> impl Iterator<Item
 
 /// Reports the first login of a host, if no route asked for it without a mistake.
 fn unasked(facts: &History, routes: &Routes<'_>, login: &Versions) -> Option<String> {
-    let (first, host) = (&login.versions[0], text(login.last(), "/spec/domain"));
+    let (first, host) = (&login.versions[0], host_of(login.last()));
     let had_login = facts.changes.iter().any(|change| change.at < first.at && is_at(change, host))
         || facts.of_kind(APPLICATION).any(|other| other.name() == login.name() && other.began() < first.at);
     if had_login || first.author != Author::Client {
@@ -88,7 +91,7 @@ fn just_before(facts: &History, write: Timestamp) -> Timestamp {
 /// Reports the first login of a host, if it is under a wildcard application, on another's record or on
 /// the host of another namespace.
 fn intrusive(world: &World, facts: &History, login: &Versions) -> Option<String> {
-    let host = text(login.last(), "/spec/domain");
+    let host = host_of(login.last());
     let create = facts.changes.iter().find(|change| is_at(change, host) && change.who != OUT_OF_BAND)?;
     if create.kind != ChangeKind::Create || !login.at(create.at).is_some_and(is_login) {
         return None;
@@ -145,7 +148,9 @@ fn premature(
         |route: &&Versions| route.between(moments[0], at).any(|version| says_public(&version.object));
     let is_early =
         grace > ROUNDING && is_held(moments[0]) && !routes.ever_of_login(login.last()).iter().any(is_opened);
-    if is_early && !facts.could_miss(moments[0], at) {
+    // A login without an object protects nothing.
+    let has_worked = login.versions.iter().any(|version| has_object(&version.object));
+    if is_early && has_worked && !facts.could_miss(moments[0], at) {
         return Problems::other(format!("{} was deleted at {at}, within the grace period", login.name()));
     }
     Problems::default()
@@ -153,7 +158,7 @@ fn premature(
 
 /// Reports a login that was deleted in Cloudflare while it alone protected a rule, although no route has ever been public.
 fn opening(facts: &History, routes: &Routes<'_>, login: &Versions) -> Option<String> {
-    let host = text(login.last(), "/spec/domain");
+    let host = host_of(login.last());
     let is_its =
         |id: &str| login.versions.iter().any(|version| named_ids(APPLICATION, &version.object).contains(&id));
     let position = facts.changes.iter().position(|change| {

@@ -7,11 +7,12 @@ use serde_json::Value;
 use super::access_model::{Route, access_keys};
 use super::class_model::rule_hosts;
 use super::login_model::{
-    APPLICATION, Items, Routes, applications, asks_plainly, is_annotated, is_login, says_public,
+    APPLICATION, Items, Routes, applications, asks_plainly, host_of, is_annotated, is_bypass, is_login,
+    says_public,
 };
 use super::products::json;
 use super::tenants;
-use crate::edge::{self, Admission, Door, EdgeRequest, End};
+use crate::edge::{self, Admission, Door, EdgeRequest, End, Entry};
 use crate::simulation::history::{History, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, key, text};
 use crate::simulation::problems::Problems;
@@ -21,13 +22,14 @@ use crate::world::World;
 struct Cluster<'c> {
     world: &'c World,
     facts: &'c History,
+    routes: &'c Routes<'c>,
     present: Vec<(&'c Route<'c>, &'c Value)>,
 }
 
 fn judge<R>(world: &World, check: impl FnOnce(&Cluster<'_>) -> R) -> R {
     let facts = History::of(world);
     let routes = Routes::of(&facts);
-    check(&Cluster { world, facts: &facts, present: routes.at(world.clock.now()).collect() })
+    check(&Cluster { world, facts: &facts, routes: &routes, present: routes.at(world.clock.now()).collect() })
 }
 
 /// Whether an Ingress of a cluster has ever had the annotation.
@@ -44,7 +46,7 @@ pub(in crate::simulation) fn excessive(world: &World) -> Problems {
     }
     judge(world, |cluster| {
         for login in &logins {
-            let naming = cluster.naming(text(login, "/spec/domain"));
+            let naming = cluster.naming(host_of(login));
             // kflare leaves a paused route as it is.
             if naming.iter().any(|(_, object)| !annotation(object, names::PAUSED).is_empty()) {
                 continue;
@@ -61,6 +63,7 @@ pub(in crate::simulation) fn excessive(world: &World) -> Problems {
                 && naming
                     .iter()
                     .all(|(_, object)| says_public(object) && access_keys(object).next().is_none())
+                && !cluster.routes.may_keep(login, world.clock.now())
             {
                 problems.other.push(format!("the login {namespace}/{name} stays, but no route needs it"));
             }
@@ -87,7 +90,10 @@ pub(in crate::simulation) fn locked_out(world: &World) -> Vec<String> {
 pub(in crate::simulation) fn left_behind(world: &World) -> Vec<String> {
     let (mut left, live) = (Vec::new(), world.cloudflare.objects_of("access-application"));
     for cluster in world.clusters() {
-        let names = applications(cluster).into_iter().map(|login| key(&login));
+        let is_derived = |application: &Value| is_login(application) || is_bypass(application);
+        let (derived, written): (Vec<_>, Vec<_>) =
+            cluster.kubernetes.list(APPLICATION).into_iter().partition(is_derived);
+        let names = derived.iter().map(key);
         left.extend(
             names.map(|(namespace, name)| format!("the login {namespace}/{name} outlives its routes")),
         );
@@ -96,17 +102,20 @@ pub(in crate::simulation) fn left_behind(world: &World) -> Vec<String> {
             continue;
         }
         let facts = History::of(cluster);
-        let written =
-            Vec::from_iter(cluster.kubernetes.list(APPLICATION).into_iter().filter(|own| !is_login(own)));
         let is_own = |id: &str| written.iter().any(|own| named_ids(APPLICATION, own).contains(&id));
         for create in facts
             .changes
             .iter()
             .filter(|change| change.kind == ChangeKind::Create && change.who != OUT_OF_BAND)
         {
-            let host = text(json(create), "/domain");
-            let was_login =
-                || facts.of_kind(APPLICATION).any(|life| is_login(life.last()) && key(life.last()).1 == host);
+            let host = text(json(create), "/domain").split('/').next().unwrap_or_default();
+            let was_login = || {
+                let mut versions = facts
+                    .of_kind(APPLICATION)
+                    .filter(|life| is_derived(life.last()))
+                    .flat_map(|life| &life.versions);
+                versions.any(|version| version.object["spec"]["domain"] == json(create)["domain"])
+            };
             if live.iter().any(|application| application.id == create.id)
                 && was_login()
                 && !is_own(&create.id)
@@ -198,7 +207,21 @@ impl<'c> Cluster<'c> {
         }
         // Once a login works, its valid items apply, whatever else comes.
         self.login(route).as_ref().is_some_and(is_ready)
-            || !Items::of(object).people(self.world, namespace).has_mistake && !self.is_taken(route.host)
+            || !Items::of(object).people(self.world, namespace).has_mistake
+                && !self.is_taken(route.host)
+                && !self.would_lock_a_path(route.host)
+    }
+
+    /// Whether a host has a path that says nothing, is served without a login, and lies outside the paths that ask for one.
+    fn would_lock_a_path(&self, host: &str) -> bool {
+        let (asking, others): (Vec<_>, Vec<_>) =
+            self.naming(host).into_iter().partition(|(_, object)| is_annotated(object));
+        others.iter().filter(|(_, object)| !says_public(object)).any(|(route, _)| {
+            let ([.., (_, path)], visit) = (route.samples(), self.visit(route));
+            matches!(visit.outcome(), End::Reached)
+                && visit.entry() == Entry::Public
+                && !asking.iter().any(|(protected, _)| protected.matches(host, &path))
+        })
     }
 
     /// Whether a host has another application, or a record that a person has made.

@@ -26,6 +26,7 @@ mod mail;
 mod nginx_model;
 mod oracle;
 mod ownership;
+pub(super) mod paths;
 mod paused;
 mod products;
 mod protected_data;

@@ -4,15 +4,15 @@
 use std::collections::BTreeSet;
 
 use kinds::names::ingress::TUNNEL_DOMAIN;
-use kinds::names::{ACCESS, LOGIN, PUBLIC};
+use kinds::names::{ACCESS, CREATED_FOR, CREATED_FOR_LOGIN, LOGIN, PUBLIC};
 use serde_json::Value;
 
 use super::access_model::access_keys;
 use super::class_model::{self, Classes, class_name, literal, namespace, publishable, rule_hosts};
-use super::login_model::{APPLICATION, is_login};
+use super::login_model::{APPLICATION, host_of, is_login};
 use crate::edge::{EdgeRequest, End, Entry, IngressPath, Route};
 use crate::simulation::history::History;
-use crate::simulation::object::{annotation, items, key, text};
+use crate::simulation::object::{annotation, items, key, label, text};
 use crate::world::World;
 
 /// Traefik's rule for an exact path is this much shorter than that for a prefix.
@@ -27,7 +27,7 @@ pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
     let mut broken = leftovers(world, facts, &classes);
     for ingress in classes.ingresses().filter(|ingress| !classes.is_kflares(ingress)) {
         let due = publishable(ingress).filter(|path| must_work(world, &classes, path));
-        broken.extend(due.filter_map(|path| unreached(world, &path)));
+        broken.extend(due.filter_map(|path| unreached(world, &classes, &path)));
     }
     broken
 }
@@ -80,14 +80,41 @@ fn has_usable_login(world: &World, classes: &Classes<'_>, path: &IngressPath<'_>
     values.len() <= 1
 }
 
-fn unreached(world: &World, path: &IngressPath<'_>) -> Option<String> {
+/// Whether a path is public in spite of its host's login. An application that somebody wrote decides its paths itself.
+fn must_be_open(world: &World, classes: &Classes<'_>, path: &IngressPath<'_>) -> bool {
+    let applications = world.kubernetes.list(APPLICATION);
+    let is_own = |application: &Value| {
+        label(application, CREATED_FOR) == CREATED_FOR_LOGIN
+            && namespace(application) == namespace(path.ingress)
+    };
+    // Access ignores case, and what follows an exact path.
+    let mut others =
+        classes.ingresses().filter(|other| key(other) != key(path.ingress)).flat_map(IngressPath::all);
+    !class_model::is_protected(path.ingress)
+        && can_be_named(path)
+        && (path.path, path.path_type) != ("/", "Exact")
+        && applications.iter().filter(|application| host_of(application) == path.host).all(is_own)
+        && !others.any(|other| other.host == path.host && literal(other.path) == literal(path.path))
+}
+
+/// Whether a path has no pattern, so that an Access application can have it in its address.
+fn can_be_named(path: &IngressPath<'_>) -> bool {
+    literal(path.path).len() == path.path.len()
+        && (path.path_type != "ImplementationSpecific" || !path.path.contains('.'))
+}
+
+fn unreached(world: &World, classes: &Classes<'_>, path: &IngressPath<'_>) -> Option<String> {
     let request = path.path.get(..literal(path.path).len())?;
     let route =
         Route::walk_connected(&world.kubernetes, &world.cloudflare, EdgeRequest::new(path.host, request));
     let (end, name) = (route.outcome(), key(path.ingress));
     let is_reached = matches!(end, End::Reached)
         && route.controller.as_ref().is_some_and(|passage| passage.ingress.as_ref() == Some(&name));
-    if is_reached && (route.entry() == Entry::Login || !class_model::is_protected(path.ingress)) {
+    let is_right = match route.entry() {
+        Entry::Login => !must_be_open(world, classes, path),
+        _ => !class_model::is_protected(path.ingress),
+    };
+    if is_reached && is_right {
         return None;
     }
     Some(format!(

@@ -5,6 +5,7 @@ use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, POLICY_KIND, R
 use kinds::names::{ACCESS, API_VERSION, LOGIN, PUBLIC};
 use serde_json::{Value, json};
 
+use super::FIRST_PATHS_SEED;
 use super::sites::{SITE, SWITCHES};
 use crate::random::Random;
 use crate::simulation::object::{annotation, is_going, text};
@@ -83,16 +84,19 @@ fn switch_address(cluster: &World, seed: u64) -> Option<Edit> {
     Some(Edit { manifest, is_deletion: false })
 }
 
-/// Changes who may enter an Ingress, in half of the worlds that have a published class.
+/// Changes who may enter a route, in half of the worlds that have a published class or are about paths.
 fn switch_audience(cluster: &World, seed: u64) -> Option<Edit> {
     let mut random = Random::new(!seed);
     let has_published_class =
         !cluster.kubernetes.all("IngressClass", |class| annotation(class, PUBLISH_THROUGH).is_empty());
-    if !has_published_class || random.chance(50) {
+    if !(has_published_class || seed >= FIRST_PATHS_SEED) || random.chance(50) {
         return None;
     }
-    let ingresses = cluster.kubernetes.list("Ingress");
-    let before = manifest_of(random.pick(&ingresses).filter(|ingress| !is_going(ingress))?);
+    let mut routes = cluster.kubernetes.list("Ingress");
+    if !has_published_class {
+        routes.extend(cluster.kubernetes.list("HTTPRoute"));
+    }
+    let before = manifest_of(random.pick(&routes).filter(|route| !is_going(route))?);
     let mut annotations = before["metadata"]["annotations"].as_object().cloned().unwrap_or_default();
     annotations.retain(|key, _| ![LOGIN, ACCESS, PUBLIC].contains(&key.as_str()));
     let audience = [(PUBLIC, "true"), (LOGIN, "ann@example.com")].get(random.below(3)).copied();

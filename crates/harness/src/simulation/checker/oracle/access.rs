@@ -8,7 +8,7 @@ use super::model::{Draw, Field, Model, same, same_set};
 use super::{INPUT_NAME, Subject};
 use crate::simulation::checker::account::decoded;
 use crate::simulation::checker::ingress_model::hosts;
-use crate::simulation::checker::login_model::is_login;
+use crate::simulation::checker::login_model::{is_bypass, is_login};
 use crate::simulation::history::named_ids;
 use crate::simulation::object::{annotation, is_ready, items, key, path, text};
 use crate::world::credentials;
@@ -268,7 +268,7 @@ fn is_host_of_others(subject: &Subject<'_>) -> bool {
     };
     let routes = ["Ingress", "HTTPRoute"].map(|kind| subject.world.kubernetes.list(kind)).concat();
     let has_host = |route: &Value| key(route).0 != key(subject.object).0 && hosts(route).contains(host);
-    is_login(subject.object) && subject.live.iter().any(covers)
+    (is_login(subject.object) || is_bypass(subject.object)) && subject.live.iter().any(covers)
         || !subject.world.options().shares_hosts() && routes.iter().any(has_host)
 }
 

@@ -82,6 +82,15 @@ struct Period {
 
 /// Runs the steps of a scenario, and returns the interruptions that its edits have caused.
 pub async fn run_watched(runner: &mut Runner, expects: Expects) -> Result<Problems, Box<Failure>> {
+    run_observed(runner, expects, |_, _| ()).await
+}
+
+/// Like [`run_watched`], and calls `after_step` with each command that has run.
+pub(in crate::simulation) async fn run_observed(
+    runner: &mut Runner,
+    expects: Expects,
+    after_step: impl Fn(&World, &Command),
+) -> Result<Problems, Box<Failure>> {
     let (mut period, mut problems) = (None::<Period>, Problems::default());
     for step in runner.steps() {
         let passes_time = matches!(step.command, Command::Settle { .. } | Command::Advance(_));
@@ -94,6 +103,7 @@ pub async fn run_watched(runner: &mut Runner, expects: Expects) -> Result<Proble
         }
         runner.step(&step).await?;
         let world = &runner.world;
+        after_step(world, &step.command);
         match step.command {
             Command::Advance(by) if by < AT_REST_AFTER => {
                 period.iter_mut().for_each(|period| period.has_several_states = true);

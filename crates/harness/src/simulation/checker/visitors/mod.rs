@@ -23,6 +23,7 @@ mod tests;
 use std::time::Duration;
 
 use self::addresses::OpenAddresses;
+pub(in crate::simulation) use self::continuity::run_observed;
 pub use self::continuity::{Expects, run_watched};
 use self::host::{Backend, Host};
 pub(in crate::simulation) use self::people::{Demand, misjudged_people};

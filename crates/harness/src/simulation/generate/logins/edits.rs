@@ -361,7 +361,7 @@ fn policy(name: &str, decision: &str, addresses: &[&str]) -> String {
 }
 
 /// The Zone, which limits a tenant only once it exists.
-fn zone() -> String {
+pub(super) fn zone() -> String {
     let grant = json!({ "namespaces": { "names": ["apps"] }, "hostnames": [TENANT_HOSTS[0], HOSTS[0]] });
     let zone =
         json!({ "accountRef": { "name": "main" }, "name": "example.com", "allowedReferences": [grant] });
@@ -370,7 +370,7 @@ fn zone() -> String {
 }
 
 /// The classes, the Gateway, the Services and the policies.
-fn surroundings() -> Vec<String> {
+pub(super) fn surroundings() -> Vec<String> {
     let listener = json!({ "name": "http", "protocol": "HTTP", "port": 80, "allowedRoutes": { "namespaces": { "from": "All" } } });
     let gateway = json!({ "gatewayClassName": "native", "listeners": [listener] });
     let class = json!({ "controllerName": names::gateway::CONTROLLER });

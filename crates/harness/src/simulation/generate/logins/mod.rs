@@ -1,11 +1,13 @@
 //! Generates scenarios about the annotation `kflare.dev/login`, and about who gets through a login.
 
 mod edits;
+mod paths;
 mod people;
 mod value;
 
 use kinds::names::{ACCESS, LOGIN, PUBLIC};
 
+pub use self::paths::FIRST_PATHS_SEED;
 use super::classes::FIRST_CLASSES_SEED;
 use super::{GeneratedWorld, access, pair};
 use crate::random::Random;
@@ -27,11 +29,16 @@ pub(in crate::simulation) enum LoginSort {
     Pair,
     /// Policies and groups, in manifests and in the dashboard.
     People,
+    /// Public paths and logins on paths. These seeds have a range of their own.
+    Paths,
 }
 
 impl LoginSort {
     /// Returns `None` for a seed that is not about logins.
     pub(in crate::simulation) fn of(seed: u64) -> Option<Self> {
+        if seed >= FIRST_PATHS_SEED {
+            return Some(Self::Paths);
+        }
         if seed >= FIRST_CLASSES_SEED {
             return None;
         }
@@ -50,6 +57,7 @@ impl LoginSort {
             Self::Unruly => with_annotations(access::draw(seed)),
             Self::Pair => pair::draw_annotated(seed),
             Self::People => people::draw(seed),
+            Self::Paths => paths::draw(seed),
         }
     }
 }
