@@ -86,6 +86,18 @@ impl<'f> DeclaredRules<'f> {
         Some(self.all[self.matcher.get_or_init(|| Matcher::new(paths.enumerate())).first(path)?])
     }
 
+    /// Whether one of them has this address, but spells it otherwise, as with a final slash or a capital letter.
+    pub(super) fn spell_otherwise(&self, address: &str) -> bool {
+        let has_address = |rule: &Rule| {
+            Path::of_expression(rule.path.as_deref())
+                .address()
+                .is_some_and(|own| own.eq_ignore_ascii_case(address))
+        };
+        !address.is_empty()
+            && !self.first(address).is_some_and(has_address)
+            && self.all.iter().any(|rule| has_address(rule))
+    }
+
     /// Whether one of them requires the token of the application with this audience.
     pub(super) fn require_token(&self, audience: &str) -> bool {
         let all = self.all.iter().filter_map(|rule| rule.audiences.as_ref()).flatten();

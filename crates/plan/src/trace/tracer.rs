@@ -194,8 +194,16 @@ impl<'f> Tracer<'f> {
     fn requests(&self, rules: &DeclaredRules<'f>) -> Vec<Request<'f>> {
         let actual =
             self.actual.iter().flat_map(|actual| &actual.access).flat_map(|access| &access.addresses);
-        let of_applications =
-            self.addresses.iter().chain(actual).flat_map(Address::paths).map(|path| (path, false));
+        // The address for a route's `/Hook/` is `/hook`, which that route does not ask for.
+        let of_routes =
+            self.addresses.iter().filter(|address| address.application.gate.policies.are_from_route);
+        let unasked = BTreeSet::from_iter(
+            of_routes.flat_map(Address::paths).filter(|path| rules.spell_otherwise(path)),
+        );
+        let of_applications = self.addresses.iter().chain(actual).flat_map(Address::paths);
+        let of_applications = of_applications
+            .filter(|path| !unasked.iter().any(|own| own.eq_ignore_ascii_case(path)))
+            .map(|path| (path, false));
         let of_workers = self.workers.iter().map(|route| (route.path.as_str(), !route.path.ends_with('*')));
         let mut requests = rules.requests(of_applications.chain(of_workers));
         // Only the host check knows the paths of the applications that were made in Cloudflare.

@@ -44,7 +44,29 @@ fn a_login_on_a_path_of_a_served_site() {
             Delete(admin),
             Apply(route("admin", "/admin", PUBLIC)),
         ];
-        expect![[""]].assert_eq(&story(world, &edits).await);
+        expect![[r#"
+            ! blog.example.com/admin goes down
+                  Access (no application): requests return 503 until the route's login exists; if that lasts, see the route's Events
+            Plan: 0 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked; 1 host goes down (1)
+            gate: ["--fail-on down: blog.example.com/admin would go down"]
+            edge: [Some(Public), None]
+
+            + bob@example.com gains blog.example.com/admin
+            Plan: 1 to create, 1 to change, 0 to delete (2)
+            gate: []
+            edge: [Some(Public), Some(Login)]
+
+            Plan: 0 to create, 1 to change, 0 to delete (2)
+            gate: []
+            edge: [Some(Public), Some(Login)]
+
+            ! blog.example.com/admin becomes public
+                  no Access application covers it
+            Plan: 0 to create, 1 to change, 1 to delete, 1 to update in Kubernetes only; 1 host becomes public (2)
+            gate: ["--fail-on public: strangers would no longer be kept out of blog.example.com/admin; require a login that names its users, or pass --allow-public for a host or path that is meant to be public"]
+            edge: [Some(Public), Some(Public)]
+
+        "#]].assert_eq(&story(world, &edits).await);
     });
 }
 
@@ -56,7 +78,36 @@ fn a_path_is_opened_and_closed_again() {
             Apply(route("admin", "/admin", LOGIN)),
             Apply(route("site", "/", PUBLIC)),
         ];
-        expect![[""]].assert_eq(&story(world, &edits).await);
+        expect![[r#"
+            ! blog.example.com/admin becomes public
+                  its policy "kflare.dev/public" lets everyone bypass Access
+            Plan: 1 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only; 1 host becomes public (2)
+            gate: ["--fail-on public: strangers would no longer be kept out of blog.example.com/admin; require a login that names its users, or pass --allow-public for a host or path that is meant to be public"]
+            edge: [Some(Login), Some(Public)]
+
+            ~ blog.example.com/admin gets a login
+                  only the users that its policies name can log in
+            Plan: 0 to create, 1 to change, 1 to delete; 1 host gets a login (2)
+            gate: []
+            edge: [Some(Login), Some(Login)]
+
+            ! blog.example.com/ becomes public
+                  no Access application covers it
+            Plan: 0 to create, 2 to change, 0 to delete; 1 host becomes public (2)
+            gate: ["--fail-on public: strangers would no longer be kept out of blog.example.com/; require a login that names its users, or pass --allow-public for a host or path that is meant to be public"]
+            edge: [Some(Public), Some(Login)]
+
+        "#]].assert_eq(&story(world, &edits).await);
+    });
+}
+
+#[test]
+fn a_public_path_with_a_final_slash_fails_the_gate_and_is_not_down() {
+    serving(&route("site", "/", LOGIN), false, async |world| {
+        let hook = route("hook", "/hook/", PUBLIC).replace("Prefix", "ImplementationSpecific");
+        let findings = plan_of(world, &Apply(hook)).await;
+        assert_eq!(failures(&findings, &[FailOn::Down], ""), [""; 0]);
+        assert_eq!(failures(&findings, &[FailOn::Public], "").len(), 1, "{}", view(&findings));
     });
 }
 
@@ -66,7 +117,12 @@ fn an_application_that_is_deleted_with_its_route_stays() {
     let admin =
         resource("AccessApplication", "admin", spec) + &route("admin", "/admin", "kflare.dev/access: admin");
     serving(&(route("site", "/", "") + &admin), false, async |world| {
-        expect![[""]].assert_eq(&story(world, &[Delete(admin.clone())]).await);
+        expect![[r#"
+            Plan: 0 to create, 1 to change, 0 to delete, 1 blocked; cloudflared stops checking the login of 1 path (1)
+            gate: []
+            edge: [Some(Public), Some(Login)]
+
+        "#]].assert_eq(&story(world, &[Delete(admin.clone())]).await);
     });
 }
 
@@ -77,6 +133,11 @@ fn a_plan_of_everything_lists_the_paths_that_an_upgrade_opens() {
         world.crash();
         apply(world, &route("hook", "/hook", PUBLIC));
         let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
-        expect![[""]].assert_eq(&view(&findings));
+        expect![[r#"
+            ! blog.example.com/hook becomes public
+                  its policy "kflare.dev/public" lets everyone bypass Access
+            Plan: 1 to create, 0 to change, 0 to delete; 1 host becomes public (2)
+        "#]]
+        .assert_eq(&view(&findings));
     });
 }
