@@ -82,7 +82,7 @@ excuses! {
     ReplacedTunnel: "the records of a deleted tunnel stay",
     StandbyPath: "a standby does not notice that the serving cluster lacks one of its paths",
     BeforeLogin: "a new path that says nothing was open before its host's login existed, by another spelling or in another namespace",
-    NoAddress: "a host got no login, because that would cover a public path that Access cannot name",
+    NoAddress: "a host got no login, because that would lock a served public path that Access cannot name",
     OtherClass: "an Ingress of another class keeps its finalizer",
     AcmeChallenge: "a request below /.well-known/acme-challenge/ reaches an Ingress that is not published",
     CatchAll: "a request for a published path reaches a wildcard or a rule without a host",

@@ -149,8 +149,8 @@ pub const CREATED_FOR: &str = "kflare.dev/created-for";
 /// Annotation on such an application with the routes that it protects, as `Kind/name`, separated by commas. A route that only
 /// loses [`LOGIN`] stays listed, and so keeps cloudflared's check.
 pub const LOGIN_ROUTES: &str = "kflare.dev/login-routes";
-/// Annotation on such an application with its paths, as `path=service` or `path=public:Kind/name`, separated by commas. By it, a path
-/// keeps its login after its route is gone, and a site stays open after it has lost [`PUBLIC`].
+/// Annotation on such an application with its paths, as `path=service`, `path=kept:service` or `path=public:Kind/name`, separated by
+/// commas. By it, a path keeps its login after its route is gone, and a site stays open after it has lost [`PUBLIC`].
 pub const LOGIN_PATHS: &str = "kflare.dev/login-paths";
 /// The value of [`CREATED_FOR`].
 pub const CREATED_FOR_LOGIN: &str = "login";

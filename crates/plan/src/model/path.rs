@@ -38,7 +38,7 @@ pub enum Matching {
     Anywhere,
     /// It matches the whole path, as in Gateway API.
     Whole,
-    /// It is literal, and matches that path and all below it in each spelling that an origin may take for it.
+    /// It is literal, and matches in each spelling that an origin may take for it. Unless its path is exact, that includes all below it.
     AnySpelling,
 }
 
@@ -49,7 +49,7 @@ pub struct Path {
     pub kind: PathKind,
     /// The literal path or the regular expression.
     pub text: String,
-    /// Applies only to a regular expression.
+    /// Applies only to a regular expression, and to the other spellings of an exact path.
     pub(crate) matching: Matching,
 }
 
@@ -60,6 +60,8 @@ const MATCH_ALL: &[&str] =
 const IGNORE_CASE: &str = "(?i)";
 /// What an origin may take for the slash before a segment. Java's servers drop what follows a `;`, and then an empty or `.` segment.
 const ANY_SLASH: &str = r"(/?\.?;[^/]*)*[/\\]";
+/// What an origin may take for the end of an exact path.
+const ANY_EXACT_END: &str = r"([;\\]|$)";
 /// What an origin may take for the end of a segment.
 const ANY_END: &str = r"([/;\\]|$)";
 /// The characters that must be escaped in a regular expression.
@@ -107,9 +109,7 @@ impl Path {
             PathKind::Expression => Some(match self.matching {
                 // The path is decoded, so `.` must also match the line break that `%0A` becomes.
                 Matching::Whole => format!("^(?s:{text})$"),
-                Matching::AnySpelling => {
-                    format!("{IGNORE_CASE}^{}{ANY_END}", escaped(text).replace('/', ANY_SLASH))
-                }
+                Matching::AnySpelling => any_spelling(text, ANY_END),
                 _ if matches_all(Some(text)) => text.to_owned(),
                 Matching::Anywhere => text.to_owned(),
                 Matching::Start => anchored(text),
@@ -117,6 +117,7 @@ impl Path {
             }),
             PathKind::Prefix if text == "/" => Some("/".to_owned()),
             PathKind::Prefix => Some(format!("^{}(/|$)", escaped(text))),
+            PathKind::Exact if self.is_for_spellings() => Some(any_spelling(text, ANY_EXACT_END)),
             PathKind::Exact => Some(format!("^{}$", escaped(text))),
         }
     }
@@ -174,11 +175,13 @@ impl Path {
         if let Some(text) = literal.and_then(|text| text.strip_suffix('$')).and_then(plain) {
             return Self::new(PathKind::Exact, &text);
         }
-        let spellings = expression
-            .strip_prefix(IGNORE_CASE)
-            .and_then(|rest| rest.strip_prefix('^')?.strip_suffix(ANY_END));
-        if let Some(text) = spellings.and_then(|text| plain(&text.replace(ANY_SLASH, "/"))) {
-            return Self::regex(&text, Matching::AnySpelling);
+        for (kind, end) in [(PathKind::Expression, ANY_END), (PathKind::Exact, ANY_EXACT_END)] {
+            let text = expression
+                .strip_prefix(IGNORE_CASE)
+                .and_then(|rest| rest.strip_prefix('^')?.strip_suffix(end));
+            if let Some(text) = text.and_then(|text| plain(&text.replace(ANY_SLASH, "/"))) {
+                return Self { kind, text, matching: Matching::AnySpelling };
+            }
         }
         let (rest, matching) = match expression.strip_prefix(IGNORE_CASE) {
             Some(rest) => (rest, Matching::StartIgnoringCase),
@@ -211,6 +214,10 @@ pub(crate) fn covers(outer: Option<&str>, inner: Option<&str>) -> bool {
 pub(crate) fn is_incomparable(old: Option<&str>, new: Option<&str>) -> bool {
     let is_written = |path| Path::of_expression(path).kind == PathKind::Expression;
     !covers(old, new) && (is_written(old) || is_written(new))
+}
+
+fn any_spelling(text: &str, end: &str) -> String {
+    format!("{IGNORE_CASE}^{}{end}", escaped(text).replace('/', ANY_SLASH))
 }
 
 /// Anchors every alternative of an expression at the start of the path.

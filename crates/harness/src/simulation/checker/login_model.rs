@@ -214,7 +214,10 @@ impl<'f> Routes<'f> {
         let naming = self.of_login(login.last(), time);
         let has_worked =
             login.at(time).is_some_and(has_object) || login.ended() == Some(time) && has_object(login.last());
-        naming.iter().filter(|(route, _)| !route.is_pending).any(|(route, object)| {
+        // Beside a public `/`, a pattern answers 503 and needs no application.
+        let is_site_public = naming.iter().any(|(route, object)| route.path == "/" && says_public(object));
+        let is_closed = |route: &Route<'_>| is_site_public && route.path.contains('[');
+        naming.iter().filter(|(route, _)| !route.is_pending && !is_closed(route)).any(|(route, object)| {
             let versions = self.facts.other(route.chain[0]).into_iter();
             let versions = versions.flat_map(|life| life.between(login.began(), time));
             let last_word = versions

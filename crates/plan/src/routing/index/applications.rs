@@ -3,15 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use kinds::hooks::access_application::overlaps;
+use kinds::hooks::access_application::{overlaps, split};
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{ACCESS, LOGIN};
+use kinds::names::{ACCESS, LOGIN, login_host};
 use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::store::Row;
 use super::{Index, TunnelSource};
 use crate::model::finding::Scope;
+use crate::routing::model::login_paths::Addresses;
 use crate::routing::model::{Application, Notice, Resources, Role, Severity, Wakes, account_kind, covering};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
@@ -127,7 +128,9 @@ impl Index {
         let lifted =
             &checked(before).chain(protected(synced)).collect::<BTreeSet<_>>() - &protected(rules).collect();
         for Opened { url, route } in opened(before, rules, &lifted) {
-            if self.row(route.kind, &route.key()).is_some_and(|row| row.is_public) {
+            if self.row(route.kind, &route.key()).is_some_and(|row| row.is_public)
+                || self.is_behind_login(&url)
+            {
                 continue;
             }
             let text = format!(
@@ -143,6 +146,19 @@ impl Index {
                 ));
             }
         }
+    }
+
+    /// Whether the login of an annotation covers a URL in Cloudflare. A path that says nothing then needs no check of its own.
+    fn is_behind_login(&self, url: &str) -> bool {
+        let (host, path) = split(url);
+        let mut live = Addresses::default();
+        for (_, application, _) in
+            self.created_applications().filter(|(key, ..)| login_host(&key.name) == host)
+        {
+            let list = if application.is_bypass_of_login() { &mut live.bypass } else { &mut live.login };
+            list.extend(application.paths_at(host));
+        }
+        live.protect(path)
     }
 
     /// Whether a tunnel has a protected rule of this route.

@@ -18,9 +18,6 @@ use crate::routing::model::{
 use crate::routing::source::declared_hosts;
 use crate::routing::source::gateway::objects::GATEWAY;
 
-/// Stands for the Service of a path whose route is gone, so that renaming the Service does not open the path.
-const ANY_SERVICE: &str = "*";
-
 /// A path of a route in a view.
 #[derive(Clone, Copy)]
 struct Found<'v> {
@@ -40,14 +37,14 @@ impl Found<'_> {
 
     /// Whether it leads to the Service that a protected path had.
     fn leads_to(&self, service: &str) -> bool {
-        service == ANY_SERVICE || self.exposure.backend().is_some_and(|own| own == service)
+        self.exposure.backend().is_some_and(|own| own == service)
     }
 }
 
 /// A protected address whose route is gone.
-struct Orphan<'v, 's> {
-    /// The Service to remember for it.
-    service: &'s str,
+struct Orphan<'v> {
+    /// What to remember of it.
+    stored: StoredPath,
     /// The public route that would serve it.
     taker: Option<&'v Exposed>,
 }
@@ -172,12 +169,12 @@ impl Host<'_> {
         let mut stored = self.to_store(&paths);
         let (without_kept, mut kept) = (derive(&protected), BTreeMap::new());
         for (address, path) in self.login.iter().flat_map(|(_, created)| &created.stored) {
-            let StoredPath::Protected(service) = path else { continue };
-            let Some(Orphan { service, taker }) = self.orphan(address, service, found, &paths, &without_kept)
+            let Some(Orphan { stored: remembered, taker }) =
+                self.orphan(address, path, found, &paths, &without_kept)
             else {
                 continue;
             };
-            stored.insert(address.clone(), StoredPath::Protected(service.to_owned()));
+            stored.insert(address.clone(), remembered);
             if let Some(route) = taker {
                 kept.insert(address.clone(), route.route.key.clone());
                 protected.push(address.clone());
@@ -313,7 +310,9 @@ impl Host<'_> {
             } else if path.is_protected() {
                 let service = match (found.exposure.backend(), self.stored(address)) {
                     (Some(service), _) => service,
-                    (None, Some(StoredPath::Protected(service))) => service.clone(),
+                    (None, Some(StoredPath::Protected(service) | StoredPath::Kept(service))) => {
+                        service.clone()
+                    }
                     (None, _) => continue,
                 };
                 if !address.is_empty() || self.wildcards.iter().any(|wildcard| wildcard.leads_to(&service)) {
@@ -325,14 +324,19 @@ impl Host<'_> {
     }
 
     /// Judges a stored protected address. Returns `None` if it has a route, or can be forgotten.
-    fn orphan<'f, 's>(
+    fn orphan<'f>(
         &'f self,
         address: &str,
-        service: &'s str,
+        stored: &StoredPath,
         found: &[Found<'_>],
         paths: &[(Found<'f>, HostPath)],
         addresses: &Addresses,
-    ) -> Option<Orphan<'f, 's>> {
+    ) -> Option<Orphan<'f>> {
+        let (service, was_kept) = match stored {
+            StoredPath::Protected(service) => (service, false),
+            StoredPath::Kept(service) => (service, true),
+            StoredPath::Public(_) => return None,
+        };
         let in_vain = paths.iter().filter(|(_, path)| matches!(path.says, Says::PublicInVain(_)));
         let in_vain = BTreeSet::from_iter(in_vain.map(|(found, _)| found.position));
         let names_it = |path: &Found<'_>| {
@@ -354,18 +358,19 @@ impl Host<'_> {
                 .wildcards
                 .iter()
                 .find(|path| path.leads_to(service))
-                .map(|path| Orphan { service, taker: Some(path.route) });
+                .map(|path| Orphan { stored: stored.clone(), taker: Some(path.route) });
         }
         if addresses.protect(address) {
             // A login for the whole site may be reverted.
-            return (service == ANY_SERVICE).then_some(Orphan { service, taker: None });
+            return was_kept.then(|| Orphan { stored: stored.clone(), taker: None });
         }
-        // A public route whose Service is missing may be about to get that of the path back.
+        // Renaming the Service does not open a kept path. A public route whose Service is missing may be about to get it back.
         let (taker, _) = above.find(|(found, path)| {
-            !path.is_protected() && (found.leads_to(service) || !forwards(&found.exposure.service))
+            !path.is_protected()
+                && (was_kept || found.leads_to(service) || !forwards(&found.exposure.service))
         })?;
-        let service = if taker.leads_to(service) { ANY_SERVICE } else { service };
-        Some(Orphan { service, taker: Some(taker.route) })
+        let stored = taker.exposure.backend().map_or_else(|| stored.clone(), StoredPath::Kept);
+        Some(Orphan { stored, taker: Some(taker.route) })
     }
 }
 

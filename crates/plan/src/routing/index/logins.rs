@@ -13,7 +13,7 @@ use super::view::{Routed, RoutingView};
 use crate::RouteKey;
 use crate::model::Projection;
 use crate::routing::model::login::{Created, LoginRequest};
-use crate::routing::model::login_paths::{HostPath, LoginPaths, Says};
+use crate::routing::model::login_paths::{HostPath, LoginPaths};
 use crate::routing::model::{
     Application, Exposed, Exposure, HoldReason, Notice, Required, RouteIdentity, RouteState, TokenCheck,
     Wakes, matches_all,
@@ -216,21 +216,21 @@ impl Index {
         self.check_login_paths(view);
     }
 
-    /// Returns the positions of the routes that say nothing, and whose new paths wait for a login that is yet to exist.
+    /// Returns the positions of the routes that do not ask for it, and whose new paths wait for a login that is yet to exist.
     fn waiting_routes(&self, key: &Key, routes: &LoginRoutes<'_>, view: &RoutingView) -> Vec<usize> {
         let is_coming = routes.asking.iter().any(|(request, routed)| {
             !routed.exposed.is_paused()
                 && !self.is_deleted_with_parents(&request.route.key)
                 && routed.exposed.closed_logins().any(|host| host == key.name.as_str())
         });
-        let (true, Some(LoginPaths { paths, .. })) = (is_coming, routes.paths) else { return Vec::new() };
+        let (true, Some(paths)) = (is_coming, routes.paths) else { return Vec::new() };
         // A guest's annotation must not hold up the paths of the namespace that has the host.
         let oldest =
-            paths.iter().min_by_key(|path| view.exposed[path.position.0].exposed.claimant(&key.name));
+            paths.paths.iter().min_by_key(|path| view.exposed[path.position.0].exposed.claimant(&key.name));
         let is_holder = oldest.is_some_and(|oldest| oldest.route.namespace == key.namespace);
         let is_new =
             |path: &HostPath| !self.memory.logins.open_sites.contains(&(key.clone(), path.route.clone()));
-        let silent = paths.iter().filter(|path| path.says == Says::Nothing && is_new(path));
+        let silent = paths.unasked().filter(|path| is_new(path));
         silent
             .filter(|path| is_holder || path.route.namespace == key.namespace)
             .map(|path| path.position.0)

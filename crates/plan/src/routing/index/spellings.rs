@@ -10,8 +10,14 @@ use super::Index;
 use super::view::RoutingView;
 use crate::routing::model::{Exposed, Exposure, Matching, Path, PathKind, RouteState, TokenCheck};
 
-/// The address of each protected path other than `/`, by host, with its check. A closed path has none.
-type Protected = BTreeMap<String, BTreeMap<String, Option<TokenCheck>>>;
+/// The protected paths other than `/`, by host and address.
+type Protected = BTreeMap<String, BTreeMap<String, Guarded>>;
+
+struct Guarded {
+    /// `None` for a closed path.
+    check: Option<TokenCheck>,
+    is_exact: bool,
+}
 
 impl Index {
     pub(super) fn check_other_spellings(&self, view: &mut RoutingView) {
@@ -30,9 +36,10 @@ impl Index {
         }
         let mut added = Vec::new();
         for (host, paths) in &by_host {
-            for (address, check) in &protected[*host] {
+            for (address, Guarded { check, is_exact }) in &protected[*host] {
                 let Some((position, public)) = public_above(address, paths) else { continue };
-                let path = Path::regex(address, Matching::AnySpelling);
+                let kind = if *is_exact { PathKind::Exact } else { PathKind::Expression };
+                let path = Path { kind, ..Path::regex(address, Matching::AnySpelling) };
                 let mut rule = Exposure {
                     expression: path.expression(),
                     path,
@@ -68,14 +75,18 @@ impl Index {
                 && !address.is_empty()
             {
                 let check = exposure.origin.access.as_deref().cloned();
-                all.entry(host.clone()).or_default().entry(address.to_ascii_lowercase()).or_insert(check);
+                let guarded = all.entry(host.clone()).or_default().entry(address.to_ascii_lowercase());
+                guarded.or_insert(Guarded { check, is_exact: true }).is_exact &=
+                    exposure.path.kind == PathKind::Exact;
             }
         }
         for (key, paths) in &view.login_paths {
             let login = self.topology().applications.as_ref().and_then(|all| all.get(key));
             for address in paths.kept.keys().filter(|address| !address.is_empty()) {
                 let check = login.and_then(|login| login.check.clone().ok());
-                all.entry(key.name.to_string()).or_default().insert(address.to_ascii_lowercase(), check);
+                all.entry(key.name.to_string())
+                    .or_default()
+                    .insert(address.to_ascii_lowercase(), Guarded { check, is_exact: false });
             }
         }
         all

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use kinds::hooks::access_application::split;
 use kinds::json::{items, text};
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{BYPASS_ENDING, LOGIN_PATHS, LOGIN_ROUTES, is_login, login_host};
+use kinds::names::{BYPASS_ENDING, CREATING, LOGIN_PATHS, LOGIN_ROUTES, is_login, login_host};
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
@@ -83,6 +83,8 @@ pub(crate) struct Created {
     pub(crate) addresses: Vec<String>,
     /// Whether it has, or has had, an object in Cloudflare.
     pub(crate) has_object: bool,
+    /// Whether a create may still take effect. Its object is then found by its domain.
+    pub(crate) is_creating: bool,
     /// The message of its Ready condition, if that is false. An outage of Cloudflare counts only until it has an audience tag.
     pub(crate) problem: Option<String>,
     pub(crate) is_deleting: bool,
@@ -108,6 +110,7 @@ impl Created {
             routes: routes.map(str::to_owned).collect(),
             stored: stored_paths(application.annotation(LOGIN_PATHS).unwrap_or_default()),
             addresses: addresses(application),
+            is_creating: application.annotation(CREATING).is_some(),
             has_object: kinds::kind(APPLICATION_KIND).is_some_and(|kind| {
                 kind.external_id(application).or(application.status_str(kind.identity.status)).is_some()
             }),
@@ -139,17 +142,22 @@ fn addresses(application: &Resource) -> Vec<String> {
 pub(crate) enum StoredPath {
     /// It is protected, and leads to this Service.
     Protected(String),
+    /// Its route is gone, and it has kept its login because a public route of this Service would serve it.
+    Kept(String),
     /// It is public beside a public `/`, in the route with this [`route_entry`].
     Public(String),
 }
 
 /// Starts the value of a public address in [`LOGIN_PATHS`].
 const PUBLIC_IN: &str = "public:";
+/// Starts that of a kept one.
+const KEPT_FOR: &str = "kept:";
 
 fn stored_paths(annotation: &str) -> BTreeMap<String, StoredPath> {
-    let read = |value: &str| match value.strip_prefix(PUBLIC_IN) {
-        Some(route) => StoredPath::Public(route.to_owned()),
-        None => StoredPath::Protected(value.to_owned()),
+    let read = |value: &str| match (value.strip_prefix(PUBLIC_IN), value.strip_prefix(KEPT_FOR)) {
+        (Some(route), _) => StoredPath::Public(route.to_owned()),
+        (_, Some(service)) => StoredPath::Kept(service.to_owned()),
+        (None, None) => StoredPath::Protected(value.to_owned()),
     };
     let entries = annotation.split(',').filter_map(|entry| entry.split_once('='));
     entries.map(|(path, value)| (path.trim_end_matches('/').to_owned(), read(value))).collect()
@@ -161,6 +169,7 @@ pub(crate) fn path_entries(stored: &BTreeMap<String, StoredPath>) -> Option<Stri
         let address = if address.is_empty() { "/" } else { address };
         match path {
             StoredPath::Protected(service) => format!("{address}={service}"),
+            StoredPath::Kept(service) => format!("{address}={KEPT_FOR}{service}"),
             StoredPath::Public(route) => format!("{address}={PUBLIC_IN}{route}"),
         }
     });

@@ -130,14 +130,20 @@ impl LoginPaths {
         self.paths.iter().filter(|path| path.is_protected() && !self.wanted.protect(&path.start))
     }
 
-    /// The paths that the login covers although they do not ask for it, and lie below no path that does.
+    /// The paths that the login covers although they do not ask for it. A new one waits until it exists.
+    pub(crate) fn unasked(&self) -> impl Iterator<Item = &HostPath> {
+        self.paths.iter().filter(|path| match path.says {
+            Says::Nothing => true,
+            Says::PublicInVain(_) => self.wanted.protect(&path.start),
+            Says::Login | Says::Public => false,
+        })
+    }
+
+    /// Those of them that lie below no path that asks.
     pub(crate) fn outside(&self) -> impl Iterator<Item = &HostPath> {
         let asking = self.paths.iter().filter(|path| path.says == Says::Login);
         let asking = Vec::from_iter(asking.map(|path| path.start.clone()));
-        self.paths.iter().filter(move |path| {
-            (path.says == Says::Nothing || self.wanted.protect(&path.start))
-                && depth(&asking, &path.start).is_none()
-        })
+        self.unasked().filter(move |path| depth(&asking, &path.start).is_none())
     }
 }
 

@@ -19,6 +19,8 @@ pub(crate) struct SortKey {
     dots: Reverse<usize>,
     host: String,
     length: Reverse<usize>,
+    /// The rule for the other spellings of a path follows that of the path, whatever its type is.
+    is_for_spellings: bool,
     text: String,
     kind: PathKind,
 }
@@ -44,7 +46,15 @@ impl SortKey {
             Some(_) => (Group::Host, 0),
         };
         let (kind, text) = (path.kind, path.sort_text().to_owned());
-        Self { group, dots: Reverse(dots), host: name.to_owned(), length: Reverse(text.len()), text, kind }
+        Self {
+            group,
+            dots: Reverse(dots),
+            host: name.to_owned(),
+            length: Reverse(text.len()),
+            is_for_spellings: path.is_for_spellings(),
+            text,
+            kind,
+        }
     }
 }
 

@@ -179,7 +179,19 @@ pub(crate) fn kept(
         }
     }
     held.iter().for_each(|one| close(&mut kept.rules, one, live));
+    keep_spellings(&mut kept.rules, &rules, all);
     kept
+}
+
+/// Keeps the rules for the other spellings of protected paths on each host that keeps a public rule, which would get those requests.
+fn keep_spellings(kept: &mut Vec<Candidate>, live: &[LiveRule<'_>], all: &[Arc<Exposed>]) {
+    for rule in live.iter().filter(|rule| Path::of_expression(rule.path).is_for_spellings()) {
+        let of_host = || kept.iter().filter(|other| other.host.as_deref() == rule.host);
+        let has_rule = of_host().any(|other| other.expression.as_deref() == rule.path)
+            || all.iter().flat_map(|route| route.served()).any(|path| rule.is_by(path));
+        let public = of_host().find(|other| other.is_public() && !has_rule).map(|other| other.route.clone());
+        kept.extend(public.map(|route| candidate(rule, &[], &route)));
+    }
 }
 
 /// Whether a new route declares the rule of a deleted one, as in a rename. The rule stays until it has its finalizer.

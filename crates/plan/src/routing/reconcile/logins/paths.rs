@@ -87,7 +87,11 @@ impl<'a> Planner<'a, '_> {
         let must_wait = created.has_object
             && created.addresses.iter().any(is_lost)
             && paths.is_some_and(|paths| !self.may_open(paths));
-        if must_wait || next.is_empty() { created.addresses.clone() } else { next }
+        if must_wait || next.is_empty() || created.is_creating && !created.has_object {
+            created.addresses.clone()
+        } else {
+            next
+        }
     }
 
     /// Plans the write for the bypass of a login. It loses an address at once, and gains one only when the login is complete.
@@ -122,6 +126,12 @@ impl<'a> Planner<'a, '_> {
             Some(bypass) if bypass.is_deleting || bypass.addresses == next => {}
             _ if self.awaits_watch(&key) => {}
             Some(_) if next.is_empty() => self.write(Verb::Delete, &key, json!({}), public),
+            // The deletion also covers a create that takes effect late, which an edit of the domain would lose.
+            Some(bypass)
+                if bypass.is_creating && !bypass.has_object && bypass.addresses.first() != next.first() =>
+            {
+                self.write(Verb::Delete, &key, json!({}), public);
+            }
             Some(_) => {
                 let (mut spec, before) = (json!({}), self.cx.resources.get(APPLICATION_KIND, &key));
                 let before = before.found().map_or(&Value::Null, |before| &before.spec);

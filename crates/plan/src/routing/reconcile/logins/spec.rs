@@ -156,7 +156,7 @@ fn former_name(renamed: &Resource, cx: &UnitContext<'_>) -> Option<Resource> {
 }
 
 const BYPASSES: &str = "is a policy with the decision bypass, which skips the login; remove it, and give a public path a route \
-                        with annotation kflare.dev/public";
+                        that says that it is public";
 
 fn missing(policy: &Key) -> String {
     let hint = if policy.name.contains('.') { ", and write a mail domain with a leading @" } else { "" };

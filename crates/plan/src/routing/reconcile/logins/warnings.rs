@@ -5,6 +5,7 @@ use kinds::names::{ACCESS, LOGIN, PUBLIC};
 use kinds::{Key, Reason};
 
 use super::decide::Planner;
+use crate::RouteKey;
 use crate::limits::LOGIN_DESTINATIONS_MAX;
 use crate::model::finding::{Finding, Scope};
 use crate::routing::index::logins::LoginRoutes;
@@ -49,25 +50,28 @@ fn cause(why: InVain) -> String {
 }
 
 impl Planner<'_, '_> {
-    /// Whether the tunnel passes on the requests for a path without a token.
-    fn is_served_openly(&self, path: &HostPath) -> bool {
+    /// Returns the route whose rule passes on the requests for a path without a token.
+    fn open_server(&self, path: &HostPath) -> Option<&RouteKey> {
         let exposure = &self.view.exposed[path.position.0].exposed.named()[path.position.1];
-        self.tunnels(path).filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten().any(|rule| {
+        let mut rules = self.tunnels(path).filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten();
+        let rule = rules.find(|rule| {
             (&rule.host, &rule.path) == (&exposure.host, &exposure.expression)
                 && forwards(&rule.service)
                 && !rule.is_protected
-        })
+        });
+        rule?.route()
     }
 
-    fn is_open_site(&self, key: &Key, path: &HostPath) -> bool {
-        self.is_served_openly(path)
-            || self.cx.index.memory().logins.open_sites.contains(&(key.clone(), path.route.clone()))
+    fn was_open_site(&self, key: &Key, path: &HostPath) -> bool {
+        self.cx.index.memory().logins.open_sites.contains(&(key.clone(), path.route.clone()))
     }
 
     /// Notes the routes that a login which is asked for would lock.
     pub(super) fn remember_open_sites(&mut self, key: &Key, routes: &LoginRoutes<'_>) {
         for path in routes.paths.iter().flat_map(|paths| paths.outside()) {
-            if !routes.asking.is_empty() && self.is_open_site(key, path) {
+            if !routes.asking.is_empty()
+                && (self.open_server(path) == Some(&path.route) || self.was_open_site(key, path))
+            {
                 self.logins.open_sites.insert((key.clone(), path.route.clone()));
             }
         }
@@ -81,7 +85,11 @@ impl Planner<'_, '_> {
         if !paths.outside().all(|path| self.has_rules(path)) {
             return false;
         }
-        let Some(served) = paths.outside().find(|path| self.is_open_site(key, path)) else { return true };
+        let Some(served) =
+            paths.outside().find(|path| self.open_server(path).is_some() || self.was_open_site(key, path))
+        else {
+            return true;
+        };
         let is_held = self.view.exposed[served.position.0].exposed.is_held();
         let why = format!(
             "its login would also lock path {:?} of {}, which is served without one; {}{}",
@@ -96,7 +104,7 @@ impl Planner<'_, '_> {
         false
     }
 
-    /// Warns the new paths that say nothing, if a Warning shows that the login for which they wait is not about to come.
+    /// Warns the new paths that do not ask for a login, if a Warning shows that the login for which they wait is not about to come.
     pub(super) fn warn_of_withheld(&mut self, key: &Key, routes: &LoginRoutes<'_>) {
         let is_blocked =
             |route| self.logins.notices.get(route).into_iter().flatten().any(Notice::blocks_sync);
@@ -106,19 +114,17 @@ impl Planner<'_, '_> {
             return;
         };
         let why = format!(
-            "{} asks for a login that does not exist yet; see its Warning, or set annotation {PUBLIC} to \"true\"",
+            "{} asks for a login that would cover it, and that does not exist yet; see its Warning",
             asking.member()
         );
-        for path in
-            routes.paths.iter().flat_map(|paths| &paths.paths).filter(|path| path.says == Says::Nothing)
-        {
+        for path in routes.paths.iter().flat_map(|paths| paths.unasked()) {
             let route = &self.view.exposed[path.position.0].exposed;
             let is_withheld =
                 route.withheld.iter().any(|(host, _)| host.as_deref() == Some(key.name.as_str()));
             if is_withheld
                 && route.standing == RouteState::Served
                 && self.has_rules(path)
-                && !self.is_served_openly(path)
+                && self.open_server(path).is_none()
             {
                 self.logins.warn(&path.route, closed_path(&key.name, path, &why));
             }
