@@ -183,7 +183,10 @@ login_moves_with_its_route() {
         in_both_clusters create service clusterip -n "$name" n8n --tcp 5678
     done
     quietly apply -n before -f deploy/recipes/n8n.yaml
-    ready -n before accessapplications --all
+    # The recipe has no resource of its own that the guide could move.
+    resource AccessPolicy movers 'accountRef: {name: main}, name: Movers, decision: allow, include: [{email: {email: ann@example.com}}]' |
+        quietly apply -n before -f -
+    ready -n before accesspolicy/movers accessapplication/n8n.example.com{,.public}
     eventually "n8n is behind its login" is_behind_login / n8n
     FROM=before TO=after follow docs/operations.md '^## Move resources' '^## '
     ! grep -q created-for "$scratch/moved.json" || fail "the move has copied the application of an annotation"
@@ -192,6 +195,7 @@ login_moves_with_its_route() {
     quietly delete --wait=false namespace/before
     eventually "the old namespace is deleted" is_gone namespace/before
     eventually "the host leads to the new namespace" leads_to n8n.example.com n8n.after.svc
+    eventually "its webhooks are public again" edge_answers 200 /webhook/a n8n
     eventually "n8n is behind its login" is_behind_login / n8n
     holds "a login moves to another namespace with its routes"
 }
