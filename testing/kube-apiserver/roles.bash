@@ -169,6 +169,27 @@ developer_gets_no_foreign_path() {
     row "Add a path to"
 }
 
+developer_publishes_only_its_own_hosts() {
+    quietly create service clusterip controller --tcp 443
+    quietly apply -f - <<'MANIFEST'
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata: {name: lan, annotations: {kflare.dev/publish-through: cloudflare-tunnel, kflare.dev/origin-service: default/controller}}
+spec: {controller: example.net/other}
+MANIFEST
+    quietly create ingress nas --class lan --rule 'nas.example.com/*=blog:80'
+    as_tenant create ingress nas --class lan --rule 'nas.example.com/files*=web:80' --annotation kflare.dev/public=true
+    eventually "the host is refused" has_warning nas HostNotAllowed
+    [ -z "$(services_of nas.example.com)" ] || fail "the LAN's host has a rule"
+    row "Publish another namespace's LAN host"
+    as_tenant create ingress wiki --class lan --rule 'wiki.example.com/*=web:80' --annotation kflare.dev/public=true \
+        --annotation "kflare.dev/origin-service=$TENANT/web"
+    eventually "the host leads to the class's controller" leads_to wiki.example.com controller.default.svc.
+    has_no_rule_at wiki.example.com
+    as_tenant delete --wait=false ingress/{nas,wiki}
+    row "Choose where cloudflared connects"
+}
+
 developer_breaks_no_tunnel() {
     route unmounted 'unmounted.example.com/*=web:80' kflare.dev/backend-protocol=https kflare.dev/ca-pool=/etc/none/ca.crt
     eventually "a file in no volume is refused" has_warning unmounted TransformFailed
@@ -342,6 +363,7 @@ roles_hold() {
     operator_runs_only_cloudflared
     operator_writes_only_its_applications
     developer_gets_no_foreign_path
+    developer_publishes_only_its_own_hosts
     every_row_was_tried
     operator_follows_every_value
     person_is_removed_beside_an_unreadable_token
