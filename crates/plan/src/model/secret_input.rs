@@ -245,7 +245,6 @@ pub(crate) fn record(member: &Member, is_standby: bool, is_in_sync: bool, status
         return;
     }
     let known = secrets.iter().filter(|secret| secret.input.returned || !is_standby);
-    let known = known.filter(|secret| !secret.input.is_create_only());
     let mut applied = Map::from_iter(
         known.filter_map(|secret| Some((secret.wire.clone(), receipt(member, secret)?.into()))),
     );
