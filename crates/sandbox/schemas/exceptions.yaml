@@ -916,3 +916,10 @@
   flaw: unknown
   why: An update sends the filter back.
   source: alchemy-run/alchemy, Alerting/CustomAlert.ts
+
+- operation: DELETE /zones/{}/custom_hostnames/{}
+  side: answer
+  at: [/success, /errors, /messages, /result]
+  flaw: unknown
+  why: The document gives the result without its envelope.
+  source: Assumed, because every other route of the product has the envelope.

@@ -22,6 +22,7 @@ const KNOWN: &str = "rate-limit, txt-quoted, lower-case-targets and \
     require-access=on|off, require-access-exempt=ZONE|off, \
     email-needs-active-zone=on|off, email-address-cooldown=on|off, token-keeps-restrictions=on|off, \
     load-balancing=on|off, health-checks=on|off, webhooks=on|off, argo=on|off, \
+    saas=on|off, origin-sni=on|off, slow-customers=on|off, \
     unknown-token=1003|7003, renamed-permission=OLD_NAME>NEW_NAME, \
     api-version=accepted|refused, tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
     tunnel-origin-request, tunnel-lists-deleted, \
@@ -84,11 +85,8 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("upload-keeps-secrets", "on" | "off") => switches.upload_keeps_secrets = on,
         ("workers-subdomain", "on" | "off") => switches.workers_subdomain_missing = !on,
         ("zero-trust", "on" | "off") => switches.zero_trust_disabled = !on,
-        ("load-balancing", "on" | "off") => switches.not_entitled.load_balancing = !on,
-        ("health-checks", "on" | "off") => switches.not_entitled.health_checks = !on,
-        ("webhooks", "on" | "off") => switches.not_entitled.webhooks = !on,
         ("api-version", "accepted" | "refused") => switches.api_version_refused = value == "refused",
-        ("argo", "on" | "off") => switches.not_entitled.argo = !on,
+        ("slow-customers", "on" | "off") => switches.slow_customers = on,
         ("team-name", team) => switches.team_name = Some(team.to_owned()),
         ("require-access", "on" | "true") => switches.require_access = true,
         ("require-access", "off" | "false") => switches.require_access = false,
@@ -109,10 +107,27 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
             switches.lag.read_after_create = lag;
         }
         ("access-lag", seconds) => switches.lag.access_after_create = seconds_of(name, seconds)?,
+        _ if set_entitlement(switches, name, value) => {}
         _ if tunnels::switch(switches, name, value) => {}
         _ => return Err(format!("unknown switch cf.{name}={value}; expected one of: {KNOWN}")),
     }
     Ok(())
+}
+
+/// Returns false if this is not the switch of a paid product.
+fn set_entitlement(switches: &mut Switches, name: &str, value: &str) -> bool {
+    let not_entitled = &mut switches.not_entitled;
+    let is_withdrawn = match (name, value) {
+        ("load-balancing", "on" | "off") => &mut not_entitled.load_balancing,
+        ("health-checks", "on" | "off") => &mut not_entitled.health_checks,
+        ("webhooks", "on" | "off") => &mut not_entitled.webhooks,
+        ("argo", "on" | "off") => &mut not_entitled.argo,
+        ("saas", "on" | "off") => &mut not_entitled.saas,
+        ("origin-sni", "on" | "off") => &mut not_entitled.origin_sni,
+        _ => return false,
+    };
+    *is_withdrawn = value == "off";
+    true
 }
 
 fn number_of(switch: &str, text: &str) -> Result<usize, String> {

@@ -275,6 +275,9 @@ pub struct Switches {
     /// A new destination address cannot be deleted for a while.
     #[serde(default)]
     pub email_address_cooldown: bool,
+    /// A custom hostname stays pending until its statuses are edited; else its customer creates the records at once.
+    #[serde(default)]
+    pub slow_customers: bool,
     /// For this long after a policy is created, an application that names it is refused with "policy ID not found".
     #[serde(default)]
     pub policy_after_create: Duration,
@@ -310,6 +313,10 @@ pub struct NotEntitled {
     pub webhooks: bool,
     /// Even a read of Argo Smart Routing gets 401 with 1015.
     pub argo: bool,
+    /// Cloudflare for SaaS is off. Even reads of custom hostnames get 403 with 1404, and of the fallback origin 401 with 1456.
+    pub saas: bool,
+    /// A custom hostname cannot get a `custom_origin_sni`.
+    pub origin_sni: bool,
 }
 
 /// What reports disagree on about API tokens.
@@ -379,6 +386,7 @@ impl Default for Switches {
             access_needs_active_zone: false,
             email_needs_active_zone: false,
             email_address_cooldown: false,
+            slow_customers: false,
             policy_after_create: Duration::ZERO,
             bucket_name_after_delete: Duration::ZERO,
             stored_forms: Vec::new(),

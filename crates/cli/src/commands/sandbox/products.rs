@@ -78,7 +78,7 @@ fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
                 .join(" ")
         }
         "pages-project" => text("subdomain").to_owned(),
-        "pages-domain" => text("status").to_owned(),
+        "pages-domain" | "custom-hostname" | "fallback-origin" => text("status").to_owned(),
         "access-policy" => text("decision").to_owned(),
         "access-identity-provider" => text("type").to_owned(),
         "worker" => {

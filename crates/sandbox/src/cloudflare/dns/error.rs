@@ -25,6 +25,10 @@ pub(in crate::cloudflare) enum DnsRefusal {
     WorkerTaken,
     #[error("Unable to edit this record as this has been configured as read only.")]
     ReadOnly,
+    #[error("Unable to delete this record as it is configured as a fallback origin for SSL for SaaS.")]
+    OriginDeleted,
+    #[error("Unable to edit this record as it is configured as a fallback origin for SSL for SaaS.")]
+    OriginEdited,
     #[error("This record is managed by Email Routing. Disable Email Routing to modify/remove this record.")]
     MailRecord,
     #[error("This zone is managed by Email Routing. Disable Email Routing to add/modify MX records.")]
@@ -101,6 +105,9 @@ impl Coded for DnsRefusal {
             Self::ExistsOld => 81057,
             Self::Identical => 81058,
             Self::WorkerTaken => 81062,
+            // Users report the first code and the second message.
+            Self::OriginDeleted => 1039,
+            Self::OriginEdited => 1040,
             Self::ReadOnly => 1043,
             Self::MailRecord => 1046,
             Self::MailZone => 890_190,

@@ -72,6 +72,11 @@ impl Records {
         self.types_at(name).any(RecordType::can_be_proxied)
     }
 
+    /// Whether the name has a proxied record.
+    pub(in crate::cloudflare) fn is_proxied(&self, name: &str) -> bool {
+        self.named(name).any(|record| record.fields.proxied)
+    }
+
     /// How many records have a name and type that `counts` says yes to.
     pub(super) fn count_where(&self, counts: impl Fn(&str, RecordType) -> bool) -> usize {
         let types = self.by_name.iter().flat_map(|(name, types)| types.iter().map(move |row| (name, row)));

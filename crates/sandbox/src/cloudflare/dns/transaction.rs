@@ -30,6 +30,7 @@ pub(in crate::cloudflare) struct Desk<'a> {
     pub(super) zone: &'a mut Zone,
     ids: &'a mut Ids,
     switches: &'a Switches,
+    fallback_origin: Option<&'a str>,
     now: Timestamp,
     steps: Vec<Step>,
 }
@@ -99,6 +100,9 @@ impl Desk<'_> {
         let before = self.editable(id)?;
         let base = merge.then_some(&before.fields);
         let fields = fields::of_body(body, Some(before.fields.kind), base, self.setting())?;
+        if self.is_fallback_origin(&before) && !(fields.proxied && fields.name == before.fields.name) {
+            return Err(DnsRefusal::OriginEdited);
+        }
         rules::check(&self.zone.records, &fields, Some(id), &self.zone.name, self.switches)?;
         let record = Arc::new(Record::new(id.to_owned(), fields, Some(&before), self.now));
         self.store(&record);
@@ -106,8 +110,19 @@ impl Desk<'_> {
     }
 
     pub(in crate::cloudflare) fn remove(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
-        self.editable(id)?;
+        let record = self.editable(id)?;
+        if self.is_fallback_origin(&record) {
+            return Err(DnsRefusal::OriginDeleted);
+        }
         self.discard(id)
+    }
+
+    /// Whether the zone's fallback origin would have no proxied record without this one.
+    fn is_fallback_origin(&self, record: &Record) -> bool {
+        let name = record.fields.name.as_str();
+        self.fallback_origin == Some(name)
+            && record.fields.proxied
+            && self.zone.records.named(name).filter(|named| named.fields.proxied).count() == 1
     }
 
     pub(super) fn discard(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
@@ -179,7 +194,15 @@ impl World {
         work: impl FnOnce(&mut Desk<'_>) -> Result<T, E>,
     ) -> Result<T, E> {
         let Some(zone) = self.zones.get_mut(zone_id) else { return Err(DnsRefusal::NoRecord.into()) };
-        let mut desk = Desk { zone, ids: &mut self.ids, switches: &self.switches, now, steps: Vec::new() };
+        let fallback_origin = self.tables.fallback_origin(zone_id);
+        let mut desk = Desk {
+            zone,
+            ids: &mut self.ids,
+            switches: &self.switches,
+            fallback_origin,
+            now,
+            steps: Vec::new(),
+        };
         match work(&mut desk) {
             Ok(done) => {
                 let answer = |record: Option<Arc<Record>>| record.map(|record| record.answer.clone());

@@ -8,9 +8,11 @@ pub(super) mod api_tokens;
 mod collection;
 mod collection_calls;
 mod contents;
+mod custom_hostnames;
 mod d1;
 mod d1_query;
 mod email;
+mod fallback_origin;
 mod health_checks;
 mod hyperdrive;
 mod kv;
@@ -74,6 +76,9 @@ pub(super) const ALL: &[Product] = &[
     product!(page_rules::RULES),
     managed_transforms::PRODUCT,
     settings::zone::PRODUCT,
+    // Its path would also fit the route of one custom hostname, so it comes first.
+    fallback_origin::PRODUCT,
+    custom_hostnames::PRODUCT,
     settings::bots::PRODUCT,
     email::ADDRESSES,
     email::PRODUCT,
@@ -121,6 +126,7 @@ pub(super) struct Tables {
     rulesets: rulesets::Rulesets,
     transforms: managed_transforms::Transforms,
     documents: settings::Changed,
+    fallback_origins: Table<fallback_origin::Origin>,
 }
 
 /// The result of an operation that the API may refuse.

@@ -10,7 +10,7 @@ use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::plan::Plan;
 use crate::cloudflare::products::collection::Error;
-use crate::cloudflare::products::{Context, Outcome, Product, open_route, route};
+use crate::cloudflare::products::{Context, Outcome, Product, custom_hostnames, open_route, route};
 use crate::cloudflare::route::Row;
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::{Permission, PermissionGroup};
@@ -18,8 +18,7 @@ use crate::cloudflare::zone::Zone;
 
 pub(in crate::cloudflare::products) const GROUP: &PermissionGroup =
     &PermissionGroup::zone("Zone Settings Read", "Zone Settings Edit", "dns_and_zones");
-const SSL: &PermissionGroup =
-    &PermissionGroup::zone("SSL and Certificates Read", "SSL and Certificates Edit", "app_security");
+const SSL: &PermissionGroup = &custom_hostnames::GROUP;
 
 const SETTING: &str = "/zones/{zone_id}/settings/{setting}";
 const DNSSEC: &str = "/zones/{zone_id}/dnssec";
@@ -55,7 +54,7 @@ const NOT_EDITABLE: Error = Error(400, 1015, "Not allowed to edit setting for {}
 const NOT_ENTITLED: Error = Error(401, 1015, "Not entitled to access this setting: {}");
 const UNAVAILABLE: Error = Error(403, 1135, "Sorry, this zone setting is not available for your plan type.");
 
-pub(in crate::cloudflare::products) const PRODUCT: Product = document!(SETTINGS, &[GROUP, SSL], ROUTES);
+pub(in crate::cloudflare::products) const PRODUCT: Product = document!(SETTINGS, &[GROUP], ROUTES);
 
 pub(super) const SETTINGS: Document = Document {
     name: "zone-settings",

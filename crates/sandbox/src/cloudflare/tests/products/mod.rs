@@ -8,6 +8,7 @@ mod objects;
 mod recorded;
 mod rule_validation;
 mod rulesets;
+mod saas;
 mod settings;
 mod storage;
 pub(super) mod tour;

@@ -36,6 +36,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
             "enabled",
             json!(["remove_visitor_ip_headers"]),
         ),
+        ("fallback-origin", json!({ "origin": "a.example.com" }), "origin", json!("b.example.com")),
         ("api-token", json!({ "name": "a" }), "status", json!("disabled")),
         ("virtual-network", json!({ "name": "a" }), "comment", json!("b")),
         ("tunnel-route", json!({ "network": "10.0.0.0/8" }), "comment", json!("b")),
@@ -48,7 +49,8 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         let scope = if is_zone_scoped(product) { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
         if ["kv", "d1", "queue", "worker-route"].contains(product)
-            || *product != "api-token" && collections().all(|it| it.name != *product || it.exists.is_some())
+            || !["api-token", "fallback-origin"].contains(product)
+                && collections().all(|it| it.name != *product || it.exists.is_some())
         {
             assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
         }

@@ -40,6 +40,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     settings::tour(scene).await;
     private_networks(scene).await;
     traffic::tour(scene).await;
+    saas::tour(scene).await;
     items(scene).await;
     pages(scene).await;
     worker(scene).await;

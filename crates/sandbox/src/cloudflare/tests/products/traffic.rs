@@ -87,7 +87,13 @@ async fn the_health_of_a_pool_follows_its_tunnel_unless_it_is_edited() {
 #[tokio::test(start_paused = true)]
 async fn a_withdrawn_product_refuses_writes_and_argo_also_reads() {
     let scene = Scene::new(Plan::Free);
-    let not_entitled = NotEntitled { load_balancing: true, health_checks: true, webhooks: true, argo: true };
+    let not_entitled = NotEntitled {
+        load_balancing: true,
+        health_checks: true,
+        webhooks: true,
+        argo: true,
+        ..NotEntitled::default()
+    };
     scene.cloudflare.set_switches(Switches { not_entitled, ..scene.cloudflare.switches() });
     for (product, refusal) in [
         ("load-balancer-monitor", (400, 1002)),
