@@ -10089,8 +10089,8 @@ spec:
                 type: integer
               protectedTokenSecret:
                 description: The token Secret that kflare has added its finalizer
-                  to for this account, as `namespace/name`. The Go kflare stored an
-                  object with `name` and `namespace`.
+                  to for this account, as an object with `name` and `namespace`. Earlier
+                  releases stored the string `namespace/name`.
                 x-kubernetes-preserve-unknown-fields: true
               tokenExpiresAt:
                 description: The time at which the API token expires, if it does.

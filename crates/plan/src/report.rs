@@ -291,10 +291,12 @@ fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     }
     account::record_token(member, status);
     // Record the protected Secret even if the member has a hold, so that the protection can be removed later.
-    if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member))
-        && protection::recorded(member).as_ref() != Some(&protected)
-    {
-        put(status, secret.protected_status, json!(protected.to_string()));
+    if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member)) {
+        put(
+            status,
+            secret.protected_status,
+            json!({ "name": protected.name, "namespace": protected.namespace }),
+        );
     }
     if let Some((field, secret)) = issued_secret::shown(member) {
         put(status, &format!("/{field}"), json!(secret.name));

@@ -15,6 +15,7 @@ mod edges;
 mod election;
 mod faults;
 mod flags;
+mod go_kflare;
 mod host_holders;
 mod hostile;
 mod imports;

@@ -64,12 +64,12 @@ pub struct SecretReference {
     pub default_key: &'static str,
     /// API path that verifies a token. Account-owned tokens are verified under the account's path instead.
     pub verify: &'static str,
-    /// JSON pointer to the status field that records which Secret has kflare's finalizer, as `namespace/name`.
+    /// JSON pointer to the status field that records which Secret has kflare's finalizer.
     pub protected_status: &'static str,
 }
 
 impl SecretReference {
-    /// The Secret that has kflare's finalizer according to the status. The Go kflare stored it as an object.
+    /// The Secret that has kflare's finalizer according to the status. Earlier releases stored it as `namespace/name`.
     #[must_use]
     pub fn protected(&self, resource: &Resource) -> Option<Key> {
         let stored = resource.status.pointer(self.protected_status)?;
