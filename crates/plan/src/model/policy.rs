@@ -7,6 +7,7 @@ use kinds::{Kind, Reason, Resource, names};
 use crate::limits;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Member, Snapshot};
+use crate::model::unit::MemberId;
 use crate::protective::{self, Attempt, Protection};
 
 /// JSON pointer to the status field that records the ID of an adopted object.
@@ -98,6 +99,15 @@ pub fn is_observed(member: &Member) -> bool {
             || !member.kind.traits().is_credential
                 && (forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY))
                     || attempt_to_forbid_writes(member).is_some()))
+}
+
+/// Returns true if the member only observes, and may do so although `manager` manages the object.
+///
+/// Resources that refer to an observer can use its object, as a Worker binds a database. That must not give them the object
+/// of another namespace.
+pub(crate) fn may_observe_beside(member: &Member, manager: &MemberId) -> bool {
+    is_observed(member)
+        && (manager.key.namespace == member.object.metadata.namespace || !member.kind.is_referenced())
 }
 
 /// Fails if the management policy is unknown, so that a misspelled `observe` never writes. `--observe-only` overrides it.

@@ -156,7 +156,7 @@ pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &
             && member.label() == Some(external)
             && member.recorded_id().is_some()
     };
-    match holder(claims).filter(|other| *other != id) {
+    match holder(claims).filter(|other| *other != id && !policy::may_observe_beside(member, other)) {
         Some(other) if !claims.iter().any(|claim| claim.member == *other && has_left(claim)) => {
             Err(conflict(snapshot, id, other))
         }

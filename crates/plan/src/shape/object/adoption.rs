@@ -48,8 +48,10 @@ pub(crate) fn recorded<'t>(task: &ApplyTask<'t>, candidates: &[Value]) -> Option
 pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Option<Step>, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     let key_of = |object: &Value| full_key(member, object, &context.parents);
+    let is_rival = |other: &&MemberId| *other != id && !policy::may_observe_beside(member, other);
     let claimant = |object: &Value| {
-        snapshot.other_holder(id, member.kind.id_of(object)?).filter(|_| member.kind.identity.claims)
+        let holder = snapshot.other_holder(id, member.kind.id_of(object)?);
+        holder.filter(|other| member.kind.identity.claims && is_rival(other))
     };
     let adopt_id = member.object.annotation(names::ADOPT_ID);
     // Where Cloudflare has several objects with one key, each may be adopted by its ID.
@@ -59,7 +61,7 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
         return Err(conflict(snapshot, id, other));
     }
     let has_key = member.live.seen().is_some_and(|live| is_named(live) && key_of(live) == desired.key);
-    if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| *other != id && !has_key) {
+    if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| is_rival(other) && !has_key) {
         return Err(conflict(snapshot, id, other));
     }
     if let Some(why) =
