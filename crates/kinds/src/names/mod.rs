@@ -37,7 +37,8 @@ pub const ADOPT_ID: &str = "kflare.dev/adopt-id";
 pub const TAKE_FROM: &str = "kflare.dev/take-from";
 /// Annotation set to `"true"` on a resource whose Cloudflare object kflare did not create.
 pub const ADOPTED: &str = "kflare.dev/adopted";
-/// Label with the ID of an adopted rule, which cannot be given one of kflare's refs.
+/// Label with the ID of an adopted rule, which cannot be given one of kflare's refs. As an annotation, it is the Go kflare's
+/// name for [`ADOPT_ID`] on a rule.
 pub const RULE_ID: &str = "kflare.dev/rule-id";
 /// Annotation that `kflare export` puts on a Worker, with a hash of the deployment that it read. While both the spec and
 /// the deployment match it, adopting the Worker needs no upload.

@@ -195,13 +195,18 @@ pub fn is_adopted(kind: &Kind, resource: &Resource) -> bool {
     named.into_iter().flatten().any(|external| adopted_object(resource, external))
 }
 
+/// Returns the annotation that names a rule to adopt or observe, and the rule's ID. The second is the Go kflare's.
+pub(crate) fn asked_rule(resource: &Resource) -> Option<(&'static str, &str)> {
+    [names::ADOPT_ID, names::RULE_ID].into_iter().find_map(|key| Some((key, resource.annotation(key)?)))
+}
+
 /// Returns the IDs of the rule that a resource has adopted. The label comes first, because it is written first. It counts
 /// only with the annotation that kflare writes with it, and overrides the status only if `adopt-id` asks for that.
 pub(crate) fn adopted_rules(resource: &Resource) -> impl Iterator<Item = &str> {
     let recorded = resource.status_str(ADOPTED_ID);
     let is_trusted = |label: &&str| {
         resource.annotation(names::ADOPTED) == Some("true")
-            && (recorded.is_none() || resource.annotation(names::ADOPT_ID) == Some(*label))
+            && (recorded.is_none() || asked_rule(resource).is_some_and(|(_, asked)| asked == *label))
     };
     resource.label(names::RULE_ID).filter(is_trusted).into_iter().chain(recorded)
 }

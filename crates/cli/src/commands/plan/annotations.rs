@@ -51,6 +51,7 @@ pub(super) fn notes(manifest: &Manifest) -> Vec<String> {
         let own = match manifest.object["kind"].as_str().and_then(kinds::kind) {
             Some(kind) if kind.name == names::routing::PUBLISHER_KIND => Some(names::gateway::ADOPT_HOSTS),
             Some(kind) if kind.takes_host => Some(names::ALLOWED_NAMESPACES),
+            Some(kind) if kind.traits().has_ref => Some(names::RULE_ID),
             _ => None,
         };
         let said = match UnknownAnnotation::check(name, names::ANNOTATIONS.iter().copied().chain(own)) {

@@ -74,7 +74,7 @@ pub(super) fn doubt(kind: &Kind, before: Option<&Resource>, after: &Resource) ->
 fn current_failure(kind: &Kind, before: &Resource, after: &Resource) -> Option<String> {
     let is_unchanged = before.spec == after.spec
         && before.observed_generation() == Some(before.metadata.generation)
-        && [names::ADOPTION_POLICY, names::ADOPT_ID, names::MANAGEMENT_POLICY, names::PAUSED]
+        && [names::ADOPTION_POLICY, names::ADOPT_ID, names::RULE_ID, names::MANAGEMENT_POLICY, names::PAUSED]
             .iter()
             .all(|key| before.annotation(key) == after.annotation(key));
     let references = kind.references.iter().flat_map(|it| [it.not_found, it.not_ready]);

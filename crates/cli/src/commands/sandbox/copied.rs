@@ -12,9 +12,10 @@ use crate::manifest::Manifest;
 use crate::manifest::apply::strip_server_fields;
 
 /// The annotations that refer to an existing Cloudflare object.
-const ANNOTATIONS: [&str; 9] = [
+const ANNOTATIONS: [&str; 10] = [
     names::ADOPTED,
     names::ADOPT_ID,
+    names::RULE_ID,
     names::ADOPTION_POLICY,
     names::MANAGEMENT_POLICY,
     names::CREATING,

@@ -1,4 +1,4 @@
-//! Lets a resource adopt the rule that its `adopt-id` annotation names.
+//! Lets a resource adopt the rule that its `adopt-id` or `rule-id` annotation names.
 //!
 //! Cloudflare does not allow a ref to change, so an adopted rule is known by the ID in the resource's label and status.
 
@@ -17,7 +17,7 @@ use crate::ownership::{adopt, conflict, registration};
 fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
     // The annotation alone never makes a deletion delete a rule.
     let may_adopt = || !member.object.is_deleting() && context::for_apply(member).is_ok();
-    let asked = member.object.annotation(names::ADOPT_ID).filter(|_| may_adopt());
+    let asked = policy::asked_rule(&member.object).filter(|_| may_adopt()).map(|(_, asked)| asked);
     let was_adopted = |rule: &&Value| {
         asked.is_none()
             && registration::reclaimable(member, text(rule, "id"))
@@ -76,15 +76,14 @@ pub(super) fn step(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Resul
     }
     if !policy::adopted_rules(object).any(|adopted| adopted == external) {
         policy::adoption(object)?;
-        ensure_not_made_by_kflare(live)?;
+        ensure_not_made_by_kflare(member, live)?;
         ensure_same_action(member, live)?;
     }
     // The spec was then written for the other rule, and would overwrite this one.
-    if let Some(asked) = object.annotation(names::ADOPT_ID).filter(|asked| *asked != external) {
+    if let Some((annotation, asked)) = policy::asked_rule(object).filter(|(_, asked)| *asked != external) {
         let message = format!(
-            "annotation {} is {asked:?}, but the resource has adopted the rule {external}; restore the annotation, or \
-             adopt the other rule with a resource of another name",
-            names::ADOPT_ID
+            "annotation {annotation} is {asked:?}, but the resource has adopted the rule {external}; restore the \
+             annotation, or adopt the other rule with a resource of another name"
         );
         return Err(Hold::new(Reason::AdoptionMismatch, message));
     }
@@ -97,6 +96,7 @@ fn ensure_may_create(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Res
     if let Some(other) = named(member, snapshot.phase.rules()).and_then(|rule| snapshot.phase.owner(rule)) {
         return Err(conflict(snapshot, id, other));
     }
+    // As in the Go kflare, `rule-id` does not prevent a create once its rule is gone.
     let Some(external) = member.object.annotation(names::ADOPT_ID) else { return Ok(()) };
     if snapshot
         .phase
@@ -123,7 +123,7 @@ fn ensure_may_create(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Res
 }
 
 /// Such a rule may belong to a resource that this operator cannot see, such as one in another cluster.
-fn ensure_not_made_by_kflare(live: &Value) -> Result<(), Hold> {
+fn ensure_not_made_by_kflare(member: &Member, live: &Value) -> Result<(), Hold> {
     if !text(live, "ref").starts_with(REF_PREFIX) {
         return Ok(());
     }
@@ -131,7 +131,7 @@ fn ensure_not_made_by_kflare(live: &Value) -> Result<(), Hold> {
         "the rule {} was created by another kflare resource; give this resource that one's namespace and name, or \
          remove annotation {} to create a new rule",
         text(live, "id"),
-        names::ADOPT_ID
+        annotation(member)
     );
     Err(Hold::new(Reason::AlreadyExists, message))
 }
@@ -143,9 +143,13 @@ fn ensure_same_action(member: &Member, live: &Value) -> Result<(), Hold> {
     else {
         return Ok(());
     };
-    let (external, kind, annotation) = (text(live, "id"), member.kind.name, names::ADOPT_ID);
+    let (external, kind, annotation) = (text(live, "id"), member.kind.name, annotation(member));
     let message = format!(
         "the rule {external} has the action {action:?}, but {kind} needs {only:?}; correct annotation {annotation}"
     );
     Err(Hold::new(Reason::AdoptionMismatch, message))
+}
+
+fn annotation(member: &Member) -> &'static str {
+    policy::asked_rule(&member.object).map_or(names::ADOPT_ID, |(annotation, _)| annotation)
 }

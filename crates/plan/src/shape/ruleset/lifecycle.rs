@@ -30,9 +30,9 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
     let live = member.live.seen();
     if policy::is_observed(member) {
-        let [reference, _] = refs(member.kind.name, &member.object.key());
-        let asked = member.object.annotation(names::ADOPT_ID);
-        let key = asked.map_or_else(|| format!("ref={reference}"), |asked| format!("id={asked}"));
+        let [reference, _] = instance::refs(member);
+        let asked = policy::asked_rule(&member.object);
+        let key = asked.map_or_else(|| format!("ref={reference}"), |(_, asked)| format!("id={asked}"));
         live.ok_or_else(|| read_only::not_found(member, &key))?;
     } else if let Some(step) = adoption::step(snapshot, id, member)? {
         return Ok(step);
