@@ -316,7 +316,8 @@ reasons! {
     /// to adopt.
     AdoptionAmbiguous => Rejected + Stalled,
     /// The object that `kflare.dev/adopt-id` or the resource's recorded ID refers to does not match the spec: it has a
-    /// different parent or a different immutable field, such as its name. The message says what to correct.
+    /// different parent or a different immutable field, such as its name. Or a rule was created with another `--instance-id`.
+    /// The message says what to correct.
     AdoptionMismatch => Rejected + Stalled,
     /// The annotation `kflare.dev/adoption-policy` has an unknown value. Set it to `adopt` or `adopt-or-create`, or
     /// remove it.

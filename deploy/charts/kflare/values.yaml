@@ -139,6 +139,10 @@ deletionGuards: true
 protectData: auto
 # -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster that had no `ownerID`.
 adoptIdentical: false
+# -- Name of this installation in the refs of its rules, such as `staging`, if [several clusters have rules](../rules.md#share-a-zone-between-clusters)
+# of the same names in one zone. Keep it across upgrades and rebuilds.
+# @schema {"pattern": "^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$"}
+instanceID: ""
 # -- Time limit for one reconcile. 0 means none.
 # @schema duration
 reconcileTimeout: 5m

@@ -4,7 +4,9 @@ use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};
 use plan::model::settings::Settings;
 
-/// The flags that say what a deletion waits for, and what a resource may adopt.
+use super::scope::namespace;
+
+/// The flags that say what a deletion waits for, and which objects are a resource's.
 #[derive(Args, Debug)]
 pub struct OwnershipArguments {
     /// Make a deletion wait if it would destroy more than the resource's own object
@@ -28,6 +30,13 @@ pub struct OwnershipArguments {
     /// still need the annotation, because their code cannot be compared.
     #[arg(long, hide_short_help = true, env = "ADOPT_IDENTICAL", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
     pub adopt_identical: bool,
+
+    /// Name of this installation in the refs of its rules, such as staging
+    ///
+    /// Clusters that share a zone need different IDs if they have rule resources of the same kind, namespace and name. One
+    /// of them may have none. A rule keeps the ID with which it was created.
+    #[arg(long, hide_short_help = true, env = "INSTANCE_ID", value_name = "ID", value_parser = instance_id)]
+    pub instance_id: Option<String>,
 }
 
 impl OwnershipArguments {
@@ -38,7 +47,16 @@ impl OwnershipArguments {
             skips_deletion_guards: !(self.deletion_guards || protects_data),
             skips_data_protection: !protects_data,
             adopts_identical: self.adopt_identical,
+            instance_id: self.instance_id.clone().unwrap_or_default(),
             ..Settings::default()
         }
     }
+}
+
+/// Parses a DNS label, which has the form of a namespace's name. Empty means no ID.
+fn instance_id(text: &str) -> Result<String, String> {
+    if text.is_empty() {
+        return Ok(String::new());
+    }
+    namespace(text).map_err(|_| "use at most 63 lower-case letters, digits and inner hyphens".to_owned())
 }

@@ -16,7 +16,11 @@ pub(crate) fn resource_ref(kind: &str, namespace: &str, name: &str) -> String {
 }
 
 /// The ref that a key stands for: that of the resource `KIND/NAME` or `NAMESPACE/KIND/NAME`, or the key itself.
+/// `INSTANCE:` before a resource gives its ref in that instance.
 pub(super) fn ref_of(key: &str) -> Result<String, String> {
+    if let Some((instance, resource)) = key.split_once(':').filter(|(_, resource)| resource.contains('/')) {
+        return Ok(ref_of(resource)?.replacen('-', &format!("-{instance}-"), 1));
+    }
     let (namespace, kind, name) = match key.split('/').collect::<Vec<_>>()[..] {
         [kind, name] => ("default", kind, name),
         [namespace, kind, name] => (namespace, kind, name),

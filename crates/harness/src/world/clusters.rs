@@ -29,6 +29,8 @@ pub struct ClusterSpec {
     pub serves_gateways: Option<bool>,
     /// `--observe-only`.
     pub observes: Option<bool>,
+    /// `--instance-id`.
+    pub instance: Option<String>,
     /// Whether its operator waits for `start`.
     pub is_stopped: bool,
     /// The cluster whose backup it is restored from.
@@ -54,6 +56,9 @@ impl ClusterSpec {
         }
         flags.tunnel = self.tunnel.clone().or(flags.tunnel.take());
         flags.settings.observes_only = self.observes.unwrap_or(flags.settings.observes_only);
+        if let Some(instance) = &self.instance {
+            instance.clone_into(&mut flags.settings.instance_id);
+        }
     }
 }
 

@@ -77,6 +77,7 @@ impl Flags {
             ("deletion-guards", (!settings.skips_deletion_guards).to_string()),
             ("protect-data", (!settings.skips_data_protection).to_string()),
             ("adopt-identical", settings.adopts_identical.to_string()),
+            ("instance-id", settings.instance_id.clone()),
             ("rename-grace-period", millis(settings.rename_grace)),
             ("token-check-interval", millis(settings.token_check_interval)),
             ("token-expiry-warning", millis(settings.token_expiry_warning)),

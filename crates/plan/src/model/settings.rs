@@ -16,6 +16,8 @@ pub struct Settings {
     pub skips_data_protection: bool,
     /// Whether an object that equals its spec is adopted without an adoption policy.
     pub adopts_identical: bool,
+    /// The value of `--instance-id`, which is part of the refs of rules. Empty if it is unset.
+    pub instance_id: String,
     /// Whether `--host-ownership` gives each host to one namespace. Routing has its own copy, and may be turned off.
     pub has_tenants: bool,
     /// The value of `--trusted-namespaces`. Routing has a copy of this too.

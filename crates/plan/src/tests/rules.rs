@@ -81,7 +81,7 @@ impl Zone {
     fn new(rules: &[Rule]) -> Self {
         let (mut world, mut live) = (World::default(), Vec::new());
         for (number, rule) in rules.iter().enumerate() {
-            let [mut reference, _] = refs(KIND, &key(number));
+            let [mut reference, _] = refs("", KIND, &key(number));
             match rule.role {
                 Role::Foreign => reference = format!("foreign{number}"),
                 _ => world.objects.push(resource(number, *rule)),

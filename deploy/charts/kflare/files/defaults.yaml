@@ -45,6 +45,7 @@ defaultDeletionPolicy: delete
 deletionGuards: true
 protectData: auto
 adoptIdentical: false
+instanceID: ""
 reconcileTimeout: 5m
 renameGracePeriod: 30s
 publicIPv4URL: ""

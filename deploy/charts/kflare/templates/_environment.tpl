@@ -34,6 +34,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
     "PROTECT_DATA" (toString $v.protectData)
     "ADOPT_IDENTICAL" $v.adoptIdentical
+    "INSTANCE_ID" $v.instanceID
     "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval | default "0")
     "HOST_CHECK_INTERVAL" (toString $v.hostCheckInterval | default "0")
     "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)

@@ -122,10 +122,11 @@ mod tests {
         let config = configured(
             "--leader-election-id=a.example --watch-namespaces=a,b --watch-selector=team=a --secret-namespaces=a \
              --observe-only --rename-grace-period=30s --token-check-interval=0 --token-expiry-warning=1h \
-             --max-concurrent-reconciles=5 --reconcile-timeout=0 --cloudflare-rate-limit=900",
+             --max-concurrent-reconciles=5 --reconcile-timeout=0 --cloudflare-rate-limit=900 --instance-id=staging",
         )
         .unwrap();
         let expected = Settings {
+            instance_id: "staging".to_owned(),
             observes_only: true,
             rename_grace: Duration::from_secs(30),
             token_check_interval: Duration::ZERO,
@@ -135,6 +136,10 @@ mod tests {
             ..Settings::default()
         };
         assert_eq!(*config.settings, expected);
+        assert_eq!(configured("--instance-id=").unwrap().settings.instance_id, "");
+        assert!(
+            ["Staging", "a.b", "a-"].iter().all(|id| configured(&format!("--instance-id={id}")).is_err())
+        );
         assert_eq!((config.leader.unwrap().name, config.routing.unwrap().lease), ("a.example", "a.example"));
         assert!(config.scope.has_namespace("b") && !config.scope.has_namespace("c"));
         assert_eq!(config.scope.selector["matchExpressions"][0]["key"], "team");

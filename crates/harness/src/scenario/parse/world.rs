@@ -94,6 +94,7 @@ fn set_setting(settings: &mut Settings, word: &str) -> Result<(), Problem> {
             settings.skips_deletion_guards &= settings.skips_data_protection;
         }
         Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
+        Some(("instance", id)) => id.clone_into(&mut settings.instance_id),
         Some(("grace", time)) => settings.rename_grace = duration(time)?,
         Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
         Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
@@ -130,6 +131,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
             Some(("owner", id)) => spec.owner = Some(id.to_owned()),
             Some(("registry", zone)) => spec.zone = Some(zone.to_owned()),
             Some(("observe", state)) => spec.observes = Some(is_on(state)?),
+            Some(("instance", id)) => spec.instance = Some(id.to_owned()),
             Some(("priority", number)) => spec.priority = Some(priority(number)?),
             Some(("failover", state)) => spec.fails_over = Some(is_on(state)?),
             Some(("tunnel", name)) => spec.tunnel = Some(name.to_owned()),
@@ -142,6 +144,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
                     [
                         "owner=",
                         "registry=",
+                        "instance=",
                         "priority=",
                         "failover=",
                         "tunnel=",
@@ -158,7 +161,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 33] = [
+const WORLD_OPTIONS: [&str; 34] = [
     "empty",
     "stopped",
     "values=",
@@ -182,6 +185,7 @@ const WORLD_OPTIONS: [&str; 33] = [
     "guards=",
     "protect-data=",
     "adopt-identical=",
+    "instance=",
     "host-check=",
     "token-check=",
     "token-warning=",

@@ -38,13 +38,21 @@ pub const REF_PREFIX: &str = "kflare-";
 /// The number of hash bytes in a ref. The Go kflare uses the same, so its rules are found.
 const REF_BYTES: usize = 16;
 
-/// Returns the refs that identify a resource's rule. New rules get the first. The second is derived from the kind in
-/// lower case, and is recognized too.
+/// Returns the refs that identify a resource's rule in an instance, whose ID may be empty. New rules get the first. The
+/// second is derived from the kind in lower case, and is recognized too.
 #[must_use]
-pub fn refs(kind: &str, key: &Key) -> [String; 2] {
+pub fn refs(instance: &str, kind: &str, key: &Key) -> [String; 2] {
+    let separator = if instance.is_empty() { "" } else { "-" };
     [kind, &kind.to_lowercase()].map(|kind| {
         let hash = Sha256::digest(format!("{kind}/{}/{}", key.namespace, key.name));
         let digits = hex::encode(&hash[..REF_BYTES]);
-        format!("{REF_PREFIX}{digits}")
+        format!("{REF_PREFIX}{instance}{separator}{digits}")
     })
+}
+
+/// The inverse of [`refs`]: returns the ID of the instance in which the resource's rule has this ref.
+#[must_use]
+pub fn instance_of<'r>(reference: &'r str, kind: &str, key: &Key) -> Option<&'r str> {
+    let instance = reference.strip_prefix(REF_PREFIX)?.rsplit_once('-').map_or("", |(instance, _)| instance);
+    refs(instance, kind, key).iter().any(|known| known == reference).then_some(instance)
 }

@@ -38,10 +38,25 @@ fn tolerates(name: &str, spec: &Value, pointer: &str, value: Value) -> bool {
 #[test]
 fn a_ref_is_a_hash_of_kind_namespace_and_name() {
     let key = Key::new("default", "block-bots");
-    let [written, lower_case] = refs("WAFCustomRule", &key);
+    let [written, lower_case] = refs("", "WAFCustomRule", &key);
     assert_eq!(written, "kflare-d22522b05ec0262cae0c348189ada31a");
     assert_ne!(lower_case, written);
-    assert_eq!(lower_case, refs("wafcustomrule", &key)[0]);
+    assert_eq!(lower_case, refs("", "wafcustomrule", &key)[0]);
+}
+
+#[test]
+fn a_ref_has_the_id_of_its_instance() {
+    let (kind, key) = ("WAFCustomRule", Key::new("default", "block-bots"));
+    assert_eq!(refs("eu-staging", kind, &key)[0], "kflare-eu-staging-d22522b05ec0262cae0c348189ada31a");
+    for (reference, instance) in [
+        ("kflare-eu-staging-d22522b05ec0262cae0c348189ada31a", Some("eu-staging")),
+        ("kflare-d22522b05ec0262cae0c348189ada31a", Some("")),
+        ("kflare--d22522b05ec0262cae0c348189ada31a", None),
+        ("kflare-staging-00000000000000000000000000000000", None),
+        ("staging-d22522b05ec0262cae0c348189ada31a", None),
+    ] {
+        assert_eq!(super::instance_of(reference, kind, &key), instance, "{reference}");
+    }
 }
 
 #[test]

@@ -1,17 +1,17 @@
 //! Chooses the next step for one rule resource from the content of its rule. `arrange` adds the order.
 
 use cf_api::request::Method;
-use kinds::hooks::rule::refs;
+use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
 
-use super::adoption;
 use super::arrange::anchor;
 use super::difference::differences;
 use super::exception::ensure_default_stays;
 use super::lists::ensure_filled;
 use super::request::{Target, reading};
+use super::{adoption, instance};
 use crate::model::finding::{Remark, has_remark};
 use crate::model::{
     ApplyTask, Context, CreateIntent, DeleteTask, Desired, Hold, Intent, Member, MemberId, Observed, Proof,
@@ -43,6 +43,7 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     }
     let anchored = anchor(snapshot, member).map(drop);
     let Some(live) = live else {
+        instance::ensure_none_left(snapshot, member)?;
         anchored?;
         ensure_exclusive(task)?;
         return create(task, target);
@@ -84,6 +85,7 @@ pub(super) fn delete(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) 
             return Ok(Step::call(context, write, call, Vec::new(), proof(member, live)));
         }
         Observed::Absent(began) if !member.progress.delete.done => {
+            instance::ensure_none_left(snapshot, member)?;
             if let Some(intent) = CreateIntent::of(&member.object).filter(|intent| !intent.is_over(*began)) {
                 return await_create(member, &intent, now);
             }
@@ -148,7 +150,7 @@ fn create(task: &ApplyTask<'_>, target: Target<'_>) -> Result<Step, Hold> {
     if let Some(hold) = &snapshot.phase.full {
         return take_back_create_intent(member).ok_or_else(|| hold.clone());
     }
-    let [reference, _] = refs(member.kind.name, &member.object.key());
+    let [reference, _] = instance::refs(member);
     if member.progress.create.intent == Intent::Unwritten {
         let intent = CreateIntent::for_create(format!("ref={reference}"), digest(&desired.canonical), now);
         let mut annotations = vec![(names::CREATING, json!(intent.to_string()))];
@@ -198,6 +200,11 @@ fn ensure_exclusive(task: &ApplyTask<'_>) -> Result<(), Hold> {
         Some(owner) => {
             format!("{owner} already deploys {value} in this zone; delete one of the two resources")
         }
+        None if text(other, "ref").starts_with(REF_PREFIX) => format!(
+            "the rule {}, which kflare created for a deleted resource or in another cluster, already deploys {value} in \
+             this zone; delete that rule or this resource",
+            text(other, "id")
+        ),
         None => format!(
             "the rule {}, which no resource manages, already deploys {value} in this zone; delete that rule, or adopt \
              it with annotation {}",

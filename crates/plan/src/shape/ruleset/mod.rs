@@ -2,8 +2,8 @@
 //! others own.
 //!
 //! # Flow
-//! 1. `observe` reads the entry point once, and gives each resource the rule that has its ref, or that `adoption`
-//!    assigns to it.
+//! 1. `observe` reads the entry point once, and gives each resource the rule that has its ref (`instance`), or that
+//!    `adoption` assigns to it.
 //! 2. `lifecycle` compares one resource with its rule, and plans its create, update or delete.
 //! 3. `arrange` compares the order, using `order`. It adds positions to these writes, and plans moves.
 //! 4. One write is sent. Its response is the whole entry point, from which the next write is planned.
@@ -16,6 +16,7 @@ mod adoption;
 mod arrange;
 mod difference;
 mod exception;
+mod instance;
 mod lifecycle;
 mod lists;
 mod observe;
@@ -40,7 +41,7 @@ pub(super) const DRIVER: Driver = Driver {
     // A rule is assigned to its member when the phase is read.
     claimed: |_| (),
     record: arrange::record_priority,
-    remark: exception::remark,
+    remark: |snapshot, member| instance::remark(member).or_else(|| exception::remark(snapshot, member)),
     recheck: arrange::recheck,
     next_check: |_, _| None,
     predict: predict::predict,

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use cf_api::error::{ApiError, Class as ErrorClass};
 use jiff::Timestamp;
 use kinds::Reason;
-use kinds::hooks::rule::refs;
+use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use serde_json::{Value, json};
 
-use super::adoption;
 use super::request::{POSITION, Target, reading};
+use super::{adoption, instance};
 use crate::model::{
     Act, EntryPoint, Hold, Member, MemberId, Observed, Outcome, Part, Read, ReadFault, ReadResponse,
     ReadTarget, Reply, Request, Snapshot, Write, call_of, hold_from_rejected_write, reading_context,
@@ -88,8 +88,9 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
 fn show(snapshot: &mut Snapshot, mut entry_point: Option<EntryPoint>, at: Timestamp) {
     let phase = &mut snapshot.phase;
     if phase.owners.is_empty() {
-        let members = snapshot.members.keys();
-        phase.owners = members.flat_map(|id| refs(id.kind, &id.key).map(|it| (it, id.clone()))).collect();
+        for (id, member) in &snapshot.members {
+            phase.owners.extend(instance::refs(member).map(|reference| (reference, id.clone())));
+        }
     }
     phase.adopted.clear();
     let mut rules = BTreeMap::new();
@@ -108,6 +109,10 @@ fn show(snapshot: &mut Snapshot, mut entry_point: Option<EntryPoint>, at: Timest
         for (owner, rule) in own.into_iter().chain(adopted) {
             let mut rule = rule.clone();
             rule["ruleset_id"] = json!(entry_point.id);
+            // An observer may name the rule of another instance. In its status, that ref would make the rule its own.
+            if text(&rule, "ref").starts_with(REF_PREFIX) && phase.owner(&rule) != Some(&owner) {
+                rule["ref"] = Value::Null;
+            }
             rules.insert(owner, rule);
         }
     }

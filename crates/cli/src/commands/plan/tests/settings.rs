@@ -71,6 +71,20 @@ fn the_default_tunnel_needs_no_flag() {
 }
 
 #[test]
+fn a_rule_gets_the_instance_id_of_the_operator() {
+    in_world(Options::default(), async |world| {
+        apply(world, ZONE);
+        run(world).await;
+        apply(world, &deployment(&["--instance-id=staging"]).to_string());
+        let rule = json!({
+            "apiVersion": "kflare.dev/v1alpha1", "kind": "WAFCustomRule", "metadata": {"name": "d", "namespace": "default"},
+            "spec": {"zoneRef": {"name": "example-com"}, "action": "block", "expression": "ssl"},
+        });
+        says(world, "", &rule.to_string(), 2, &["kflare-staging-bd49dbd4f1412392b3d60737d229a9da"]).await;
+    });
+}
+
+#[test]
 fn a_flag_overrides_a_setting_from_any_source() {
     in_world(Options::default(), async |world| {
         apply(world, ZONE);
