@@ -4,7 +4,7 @@
 //!
 //! | Module | Job |
 //! |---|---|
-//! | `stock`, `checks`, `fields`, `secrets`, `permissions` | Fill the templates, one function for each promise |
+//! | `stock`, `checks`, `fields`, `secrets`, `permissions`, `neighbours` | Fill the templates, one function for each promise |
 //! | `scene` | Holds the resource of a check |
 //! | `manifests` | Finds the manifests that a sample needs |
 //! | `values` | Gives each optional field a spec with it and one without it |
@@ -12,6 +12,7 @@
 mod checks;
 mod fields;
 mod manifests;
+mod neighbours;
 mod permissions;
 mod scene;
 mod secrets;
@@ -32,7 +33,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 22] = [
+pub const PROMISES: [Promise; 24] = [
     Promise {
         name: "lifecycle",
         rule: "An object is created once, updated, repaired unless it is paused, and deleted, and causes no write while it is in sync",
@@ -138,6 +139,16 @@ pub const PROMISES: [Promise; 22] = [
         name: "missing-reference",
         rule: "The Event about a missing reference is Normal for 30 seconds, and then a Warning",
         derive: checks::missing_reference,
+    },
+    Promise {
+        name: "observer",
+        rule: "A resource can observe the object that another one manages, and takes nothing from it",
+        derive: neighbours::observer,
+    },
+    Promise {
+        name: "instance",
+        rule: "A change of `--instance-id` neither writes the rule of another instance nor leaves a copy",
+        derive: neighbours::instance,
     },
 ];
 
