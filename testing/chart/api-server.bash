@@ -89,7 +89,7 @@ strrl_release_is_upgraded() {
 }
 
 go_release_is_upgraded() {
-    local uid deployment=(-n kflare-system deployment/kflare) release=(kflare "$CHART" --namespace kflare-system)
+    local uid version deployment=(-n kflare-system deployment/kflare) release=(kflare "$CHART" --namespace kflare-system)
     helm_does install kflare "$PREDECESSORS/go-kflare" --namespace kflare-system --server-side=false
     eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
     quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "FieldExport", "metadata": {"name": "rule"}}'
@@ -100,13 +100,26 @@ go_release_is_upgraded() {
     quietly annotate crd/fieldexports.kflare.dev helm.sh/resource-policy-
     helm_refuses "would delete the CRD fieldexports.kflare.dev" upgrade "${release[@]}"
     quietly annotate crd/fieldexports.kflare.dev helm.sh/resource-policy=keep
+    for version in 0.7.0-rc.1 0.10.0 1.0.0; do
+        quietly label --overwrite "${deployment[@]}" "helm.sh/chart=kflare-$version"
+        helm_refuses "has the chart kflare-$version" upgrade "${release[@]}"
+    done
+    quietly label --overwrite "${deployment[@]}" helm.sh/chart=kflare-0.6.5
+    # kflare's own CRD stays after a rollback, and is no obstacle.
+    quietly create -f deploy/crds/zonesettings.yaml
+    quietly label crd/zonesettings.kflare.dev app.kubernetes.io/managed-by=Helm
+    quietly annotate crd/zonesettings.kflare.dev kflare.dev/generated-from- meta.helm.sh/release-{name=kflare,namespace=kflare-system}
+    helm_refuses "CRD zonesettings.kflare.dev has another schema" upgrade "${release[@]}"
+    quietly annotate crd/zonesettings.kflare.dev kflare.dev/generated-from=kinds
     helm_does upgrade "${release[@]}"
     helm_said "does not manage these resources: FieldExport (1). They"
+    field_is '{.spec.minReplicas}' 2 -n kflare-system hpa/kflare || fail "the standby may go"
     quietly get fieldexport/rule
     field_is '{.spec.names.shortNames[0]}' cfworker crd/workerscripts.kflare.dev || fail "the Go kflare's CRD was not upgraded"
     quietly get -n kflare-system horizontalpodautoscaler/kflare
     field_is '{.metadata.uid} {..containers[0].args}' "$uid [\"run\"]" "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"
-    # The second upgrade no longer finds the Go kflare's container.
+    # The second upgrade no longer finds the Go kflare's container, and kflare's own version is no obstacle.
+    quietly label --overwrite "${deployment[@]}" helm.sh/chart=kflare-0.7.0 --field-manager helm
     helm_does upgrade "${release[@]}"
     field_is '{.metadata.labels.rbac\.authorization\.k8s\.io/aggregate-to-edit}' true clusterrole/kflare-edit ||
         fail "the built-in edit role has lost kflare's kinds"

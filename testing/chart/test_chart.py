@@ -563,6 +563,12 @@ class Predecessors(unittest.TestCase):
         self.assertEqual(release.env["DRIFT_CHECK_INTERVAL"], "0")
         self.assertEqual(release.grants(), quick().grants())
 
+    def test_the_go_kflares_instance_id_and_standby_are_kept(self) -> None:
+        self.assertEqual(quick(*values("go-kflare-every-key")).env["INSTANCE_ID"], "staging")
+        self.assertNotIn("INSTANCE_ID", quick().env)
+        autoscaler = quick("--set", "autoscaling.enabled=true").objects["HorizontalPodAutoscaler/edge-kflare"]
+        self.assertEqual(autoscaler["spec"]["minReplicas"], 2)
+
     def test_the_go_kflares_defaults_and_zeros_are_passed(self) -> None:
         defaults = {
             "cloudflareRateLimit": "900",
@@ -809,6 +815,7 @@ class Errors(unittest.TestCase):
             ("--set", "global.team=a,podLabels.team=a,resources.limits.cpu=1"): [],
             values("everything"): [],
             values("go-kflare"): [],
+            values("go-kflare-every-key"): [],
             values("strrl"): ["syncWave"],
         }
         for arguments, unknown in cases.items():

@@ -305,7 +305,7 @@ autoscaling:
   # @schema {"enum": ["auto", true, false]}
   enabled: auto
   # -- Fewest replicas.
-  minReplicas: 1
+  minReplicas: 2
   # -- Most replicas.
   maxReplicas: 3
   # -- Target for CPU use, as a percentage of the request. 0 means none.

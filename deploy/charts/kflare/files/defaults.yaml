@@ -112,7 +112,7 @@ podDisruptionBudget:
   maxUnavailable: 1
 autoscaling:
   enabled: auto
-  minReplicas: 1
+  minReplicas: 2
   maxReplicas: 3
   targetCPUUtilizationPercentage: 80
   targetMemoryUtilizationPercentage: 0

@@ -49,12 +49,24 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Stops an upgrade from the Go kflare that would delete resources, and warns of unmanaged ones. */}}
+{{/*
+Stops an upgrade from the Go kflare that is too new or would delete resources, and warns of unmanaged ones. A release of this chart
+replaces nothing, so its own version never counts.
+*/}}
 {{- define "kflare.checkGoRelease" -}}
 {{- if and .Values.resolved.replacing (not .Values.resolved.strrl) -}}
+  {{- $advice := "This chart takes over the Go kflare up to v0.6. Nothing has changed. See docs/migrate-from-go-kflare.md." -}}
+  {{- $chart := dig "metadata" "labels" "helm.sh/chart" "" .Values.resolved.live -}}
+  {{- $version := regexFind "[0-9]+\\.[0-9]+\\.[0-9]+" $chart -}}
+  {{- if and $version (semverCompare ">=0.7.0" $version) -}}
+    {{- fail (printf "The release has the chart %s. %s" $chart $advice) -}}
+  {{- end -}}
   {{- $unmanaged := list -}}
   {{- range (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "").items -}}
-    {{- if and (eq .spec.group "kflare.dev") (not ($.Files.Get (printf "files/generated/crds/%s.json" .spec.names.plural))) -}}
+    {{- /* After a rollback, the release still owns this chart's CRD of that name, which has the annotation. */ -}}
+    {{- if and (eq .metadata.name "zonesettings.kflare.dev") (not (dig "metadata" "annotations" "kflare.dev/generated-from" "" .)) -}}
+      {{- fail (printf "The Go kflare's CRD %s has another schema than kflare's. %s" .metadata.name $advice) -}}
+    {{- else if and (eq .spec.group "kflare.dev") (not ($.Files.Get (printf "files/generated/crds/%s.json" .spec.names.plural))) -}}
       {{- $resources := (lookup "kflare.dev/v1alpha1" .spec.names.kind "" "").items | default list -}}
       {{- $annotations := .metadata.annotations | default dict -}}
       {{- if and (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (ne (get $annotations "helm.sh/resource-policy") "keep") -}}

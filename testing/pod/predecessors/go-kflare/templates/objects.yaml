@@ -26,8 +26,8 @@ kind: HorizontalPodAutoscaler
 metadata: {name: {{ $name }}}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: {{ $name }}}
-  minReplicas: 1
-  maxReplicas: 10
+  minReplicas: 2
+  maxReplicas: 3
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
