@@ -290,6 +290,14 @@ spec:
               emailObfuscation:
                 description: Hides email addresses in pages from bots.
                 type: boolean
+              fallbackOrigin:
+                description: "With Cloudflare for SaaS: the full name of the proxied record that gets the requests of the zone's CustomHostnames. The empty string removes it."
+                maxLength: 255
+                pattern: ^([a-z0-9_]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9_]([a-z0-9_-]*[a-z0-9])?)+)?$
+                type: string
+                x-kubernetes-validations:
+                - message: "fallbackOrigin: must be a full hostname in lowercase ASCII, such as origin.example.com"
+                  rule: self.matches("^([a-z0-9_]([a-z0-9_-]*[a-z0-9])?([.][a-z0-9_]([a-z0-9_-]*[a-z0-9])?)+)?$")
               fonts:
                 description: Serves Google Fonts from the site's own host.
                 type: boolean

@@ -274,6 +274,7 @@ nameReference:
       - {group: kflare.dev, kind: CompressionRule, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: ConfigurationRule, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: CustomErrorRule, path: spec/zoneRef/name}
+      - {group: kflare.dev, kind: CustomHostname, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: DNSRecord, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: EmailRouting, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: EmailRoutingRule, path: spec/zoneRef/name}

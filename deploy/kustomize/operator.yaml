@@ -82,6 +82,7 @@ rules:
     - compressionrules
     - configurationrules
     - customerrorrules
+    - customhostnames
     - dnsrecords
     - emailroutings
     - emailroutingrules
@@ -143,6 +144,7 @@ rules:
     - compressionrules
     - configurationrules
     - customerrorrules
+    - customhostnames
     - dnsrecords
     - emailroutings
     - emailroutingrules
@@ -204,6 +206,7 @@ rules:
     - compressionrules/status
     - configurationrules/status
     - customerrorrules/status
+    - customhostnames/status
     - dnsrecords/status
     - emailroutings/status
     - emailroutingrules/status
@@ -264,6 +267,7 @@ rules:
     - compressionrules.kflare.dev
     - configurationrules.kflare.dev
     - customerrorrules.kflare.dev
+    - customhostnames.kflare.dev
     - dnsrecords.kflare.dev
     - emailroutings.kflare.dev
     - emailroutingrules.kflare.dev
@@ -483,6 +487,7 @@ rules:
     - compressionrules
     - configurationrules
     - customerrorrules
+    - customhostnames
     - dnsrecords
     - emailroutings
     - emailroutingrules
@@ -549,6 +554,7 @@ rules:
     - compressionrules
     - configurationrules
     - customerrorrules
+    - customhostnames
     - dnsrecords
     - emailroutings
     - emailroutingrules

@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,hyperdrives,kvnamespaces,loadbalancermonitors,notificationwebhooks,queues,r2buckets,pagesprojects,tunnels,loadbalancerpools,virtualnetworks,workerscripts,zones,healthchecks
-STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/hyperdrive/configs[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/load_balancers/monitors[^"]*' '/alerting/v3/destinations/webhooks[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/load_balancers/pools[^"]*' '/zerotrust/routes/hostname[^"]*' '/challenges/widgets[^"]*' '/teamnet/virtual_networks[^"]*' '/teamnet/routes[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/email/routing/rules[^"]*' '/healthchecks[^"]*' '/load_balancers[^"]*' '/logpush/jobs[^"]*' '/alerting/v3/policies[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/hyperdrive/configs[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/load_balancers/monitors[^"]*' '/alerting/v3/destinations/webhooks[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/load_balancers/pools[^"]*' '/zerotrust/routes/hostname[^"]*' '/challenges/widgets[^"]*' '/teamnet/virtual_networks[^"]*' '/teamnet/routes[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/custom_hostnames[^"]*' '/email/routing/rules[^"]*' '/healthchecks[^"]*' '/load_balancers[^"]*' '/logpush/jobs[^"]*' '/alerting/v3/policies[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
@@ -26,6 +26,7 @@ stock_edits() {
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
     edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
     edit_until bulkredirectlist/moved-pages '{"spec":{"items":[{"sourceURL":"Example.com","targetURL":"https://example.net"}]}}' product_has list '{"items":[{"redirect":{"preserve_query_string":true,"source_url":"example.com/","target_url":"https://example.net"}}]}'
+    edit_until customhostname/shop '{"spec":{"ssl":{"method":"http"}}}' product_has custom-hostname '{"ssl":{"method":"http"}}'
     edit_until emailroutingrule/info '{"spec":{"enabled":false}}' product_has email-rule '{"enabled":false}'
     edit_until healthcheck/www '{"spec":{"interval":120}}' product_has health-check '{"interval":120}'
     edit_until loadbalancer/balanced '{"spec":{"steeringPolicy":"random"}}' product_has load-balancer '{"steering_policy":"random"}'
@@ -93,6 +94,8 @@ invalid_edits() {
     quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"CustomErrorRule","metadata":{"name":"outage"},"spec":{"content":"We will be back soon.","contentType":"text/plain","description":"Explain an outage","expression":"http.response.code ge 500","zoneRef":{"name":"missing"}}}'
     rejects customerrorrule/outage '{"spec":{"assetName":"outage"}}' 'exactly one of content'
     quietly delete customerrorrule/outage
+    rejects customhostname/shop '{"spec":{"customOriginSNI":"sni.example.com"}}' 'set customOriginServer too'
+    rejects customhostname/shop '{"spec":{"ssl":{"settings":{"http2":true}}}}' 'spec.ssl.settings.http2'
     rejects dnsrecord/www '{"spec":{"type":"AAAA","content":"2001:db8::1"}}' 'is immutable'
     rejects dnsrecord/www '{"spec":{"name":"other"}}' 'is immutable'
     rejects dnsrecord/www '{"spec":{"proxied":true}}' 'automatic'

@@ -30,6 +30,12 @@ pub const HEALTH_RECHECK: std::time::Duration = std::time::Duration::from_secs(1
 /// and a configuration can have 19,000 rules.
 pub(crate) const HIDING_RULES_MAX: usize = 256;
 
+/// The most proofs or errors of a custom hostname that its status shows. A wildcard's certificate has two proofs.
+pub(crate) const VALIDATION_ENTRIES_MAX: usize = 8;
+
+/// The most characters of each of their texts. The longest expected ones are a URL with a hostname, and an error of a few sentences.
+pub(crate) const VALIDATION_TEXT_MAX: usize = 512;
+
 #[cfg(test)]
 mod tests {
     use super::*;

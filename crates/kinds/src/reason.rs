@@ -198,6 +198,14 @@ reasons! {
     WebhooksNotEnabled => Look,
     /// The account lacks Argo Smart Routing, a paid add-on. Enable it in the Cloudflare dashboard, or remove the setting.
     ArgoNotEnabled => Look,
+    /// The zone lacks Cloudflare for SaaS. Turn it on in the zone's dashboard, under SSL/TLS and Custom Hostnames.
+    SaaSNotEnabled => Look,
+    /// The custom hostname exists, but it or its certificate is not active yet. Send the customer the records in the message,
+    /// which `kflare status HOST` also prints.
+    PendingValidation => Activation,
+    /// Cloudflare has given up on the custom hostname or its certificate, or has blocked it. Check the customer's records,
+    /// then refresh the hostname in the dashboard.
+    ValidationFailed => Activation + Stalled,
     /// The account has no Zero Trust organization. Open Zero Trust in the Cloudflare dashboard, and choose a team name and a
     /// plan. Cloudflare asks for payment details, but does not charge for the Free plan.
     ZeroTrustNotEnabled => Look,

@@ -43,6 +43,12 @@ macro_rules! reasons {
                 match self { $(Self::$name => Retry::$retry,)+ }
             }
 
+            /// Whether the object matches its spec, and only Cloudflare keeps it from working.
+            #[must_use]
+            pub const fn awaits_activation(self) -> bool {
+                matches!(self.retry(), Retry::Activation)
+            }
+
             /// Whether a resource with this reason also gets the `Stalled` condition, marked `+ Stalled` in the list.
             /// Deployment tools give up on such a resource, so a reason that another manifest of the same release
             /// usually resolves must not stall.
@@ -63,7 +69,8 @@ mod tests {
     #[test]
     fn a_reason_that_resolves_without_the_user_does_not_stall() {
         for reason in Reason::ALL.iter().filter(|reason| reason.stalls()) {
-            assert!(reason.retry() == Retry::Rejected || *reason == Reason::AccountMismatch, "{reason:?}");
+            let needs_user = [Reason::AccountMismatch, Reason::ValidationFailed].contains(reason);
+            assert!(reason.retry() == Retry::Rejected || needs_user, "{reason:?}");
         }
     }
 

@@ -12,6 +12,9 @@ pub enum Retry {
     /// Waiting for a change in Cloudflare, which cannot be watched. Polled after a minute and then at growing
     /// intervals, and reconciled immediately when another resource makes the awaited change.
     Look,
+    /// The object matches its spec, but Cloudflare has not activated it. Polled soon and then at growing intervals, together
+    /// with the other objects of its list.
+    Activation,
     /// Retrying cannot help until the spec, the credentials or the state in Cloudflare change. Only the periodic resync
     /// retries it.
     Rejected,

@@ -206,8 +206,9 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
         transition_time(old, names::FILTERS_APPLIED, state, now)
     });
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
-    let is_applied =
-        failure.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
+    let is_applied = failure.as_ref().is_none_or(|hold| hold.reason.awaits_activation())
+        && member.kind.lifecycle == Lifecycle::Managed
+        && !policy::is_observed(member);
     let is_outdated = || !was_in_sync(member) || stored_form::recorded(member) != suffix;
     if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && is_outdated()) {
         status[SYNCED_HASH] = json!(synced_hash(member) + &suffix);
@@ -357,7 +358,11 @@ fn record_conditions(
         || hold.is_some_and(|hold| hold.awaits_peer)
         || matches!(
             reason,
-            Reason::Paused | Reason::AwaitingSuccessor | Reason::ReplacingItems | Reason::IPListNotReady
+            Reason::Paused
+                | Reason::AwaitingSuccessor
+                | Reason::ReplacingItems
+                | Reason::IPListNotReady
+                | Reason::PendingValidation
         );
     let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX), finding: None };
     let has_changed = old.ready() != Some(ready) || !old.has_reason(reason);
@@ -478,6 +483,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             NextCheck::Unsettled(after.unwrap_or(limits::REFUSED_SETTING_RECHECK))
         }
         (Retry::None, _) => NextCheck::Resync,
+        (Retry::Activation, _) => NextCheck::Pending(limits::POLL_INTERVAL_MAX),
         (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
         (Retry::Wait, None) => NextCheck::Wait,
         (Retry::Look, _) => NextCheck::After(next_poll_delay(&member.object, now), Class::Drift),

@@ -176,8 +176,12 @@ const RATE_LIMITED: &[i64] = &[971, 10429];
 /// "No route": the request had a malformed ID. Even with status 404, this does not prove that the object is absent.
 const NO_ROUTE: &[i64] = &[7000, 7001, 7003];
 
-/// The zone's plan lacks the feature. The status is 403, or 401 for Argo, but neither another token nor a retry helps.
-const PLAN: &[i64] = &[1015, 1135];
+/// The zone's plan lacks the feature, or has no room for another custom hostname. The status is 403 or 401, but neither another
+/// token nor a retry helps.
+const PLAN: &[i64] = &[1015, 1135, 1405];
+
+/// The zone has not turned on Cloudflare for SaaS. Even a read then gets 403, or 401 for the fallback origin.
+const NO_SAAS: &[i64] = &[1404, 1456];
 
 /// The zone has as many DNS records (81045), or as many rules in a phase (50001), as its plan allows.
 const FULL: &[i64] = &[81045, 50001];
@@ -235,7 +239,7 @@ impl ApiError {
         match self.status {
             // Cloudflare's firewall answers with an HTML page, whatever the token.
             401 | 403 if self.defect.is_some() => return Class::Transient,
-            401 | 403 if any(PLAN) => return Class::Invalid,
+            401 | 403 if any(PLAN) || any(NO_SAAS) => return Class::Invalid,
             401 => return Class::Unauthorized,
             403 => return Class::Forbidden,
             429 => return Class::RateLimited,
@@ -305,6 +309,12 @@ impl ApiError {
     /// Returns true if the account has not enabled Zero Trust. It then has no Access objects, whatever the token may read.
     pub fn lacks_zero_trust(&self) -> bool {
         self.status == 403 && self.has_code(NO_ZERO_TRUST)
+    }
+
+    /// Returns true if Zero Trust or Cloudflare for SaaS was never turned on, so that there are no objects to list.
+    pub fn lacks_product(&self) -> bool {
+        self.lacks_zero_trust()
+            || matches!(self.status, 401 | 403) && NO_SAAS.iter().any(|code| self.has_code(*code))
     }
 
     /// Returns true if a write may have taken effect despite this error. For example, a gateway's 502 or a truncated

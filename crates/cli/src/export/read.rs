@@ -145,7 +145,7 @@ impl Reading<'_> {
                 // The default jurisdiction comes first, and shows whether the token may read the product.
                 Err(ReadFault::Api(error))
                     if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}
-                Err(ReadFault::Api(error)) if error.lacks_zero_trust() => {}
+                Err(ReadFault::Api(error)) if error.lacks_product() => {}
                 Err(fault) => self.refused(&list, Some(parent), &fault)?,
             }
         }
@@ -188,7 +188,7 @@ impl Reading<'_> {
         for (at, zone, (request, paging)) in Vec::from_iter(lists) {
             let found = match self.reader.list(&request, paging).await {
                 Ok(found) => found,
-                Err(ReadFault::Api(error)) if error.lacks_zero_trust() => continue,
+                Err(ReadFault::Api(error)) if error.lacks_product() => continue,
                 // The summary already says that the account's list lacks the same permission.
                 Err(fault) if is_reported && !is_temporary(&fault) => continue,
                 Err(fault) => {

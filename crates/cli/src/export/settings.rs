@@ -30,7 +30,10 @@ pub(super) async fn read(
             Err(ReadFault::Api(error))
                 if error.may_lack_permission() || error.class() == Class::Unauthorized =>
             {
-                let fields = kind.fields.iter().filter(|field| field.wire == endpoint.wire);
+                let fields = kind
+                    .fields
+                    .iter()
+                    .filter(|field| kind.endpoint(field.wire).is_some_and(|own| own.path == endpoint.path));
                 let fault = ReadFault::Api(error);
                 refused.extend(fields.map(|field| unread(kind, field.name, endpoint.permission, &fault)));
             }

@@ -115,7 +115,10 @@ const fn has_party(kind: &str) -> bool {
         at += 1;
     }
     // The row of a DNSPublisher is the Service that it publishes.
-    at < PARTIES.len() || kind.eq_ignore_ascii_case(kinds::names::routing::PUBLISHER_KIND)
+    at < PARTIES.len()
+        || kind.eq_ignore_ascii_case(kinds::names::routing::PUBLISHER_KIND)
+        // Its host is outside the zone that the others share, so `scenarios/customer_domains` has its cases.
+        || kind.eq_ignore_ascii_case(kinds::names::routing::CUSTOM_HOSTNAME_KIND)
 }
 
 // The tests do not compile until a new kind that holds a host has its row.

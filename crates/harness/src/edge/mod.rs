@@ -14,6 +14,7 @@ mod addresses;
 mod balancer;
 mod beside_api;
 mod controller;
+mod customer;
 mod dns;
 mod objects;
 mod origin;

@@ -19,7 +19,7 @@ use super::objects::Objects;
 use super::origin::{Missing, ServicePort, Target};
 use super::people::Door;
 use super::request::{BadRequest, EdgeRequest};
-use super::{balancer, dns, product};
+use super::{balancer, customer, dns, product};
 
 /// The `config_src` of a tunnel whose configuration is stored in Cloudflare.
 const FROM_CLOUDFLARE: &str = "cloudflare";
@@ -285,8 +285,17 @@ impl Route {
 
     /// Finds the host's record, and returns where it leads if the request reaches Cloudflare's proxy.
     fn find_record(&mut self, cloudflare: &Cloudflare) -> Result<Chain, End> {
-        let host = self.asked.host.clone();
-        let zone = dns::zone_of(cloudflare, cloudflare.zones(), &host).ok_or(End::NoZone)?;
+        let (zone, host) = match customer::entry(cloudflare, &self.asked.host) {
+            Some((zone, origin)) => {
+                self.notes
+                    .push(format!("it is a custom hostname, whose requests follow the record of {origin}"));
+                (zone, origin)
+            }
+            None => {
+                let host = self.asked.host.clone();
+                (dns::zone_of(cloudflare, cloudflare.zones(), &host).ok_or(End::NoZone)?, host)
+            }
+        };
         let zone = &*self.zone.insert(zone);
         let (id, status) = (text(zone, "id"), text(zone, "status"));
         // Cloudflare proxies only active zones (docs, `dns/zone-setups/reference/domain-status`). The edge serves the

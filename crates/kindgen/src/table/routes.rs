@@ -299,6 +299,8 @@ impl super::Table {
                 .endpoints
                 .iter()
                 .map(|it| (if it.read_only.is_empty() { "PATCH" } else { "PUT" }, &it.path));
+            let removable = it.endpoints.iter().filter(|endpoint| endpoint.absent_code.is_some());
+            let own = own.chain(removable.map(|endpoint| ("DELETE", &endpoint.path)));
             own.chain(it.toggles.iter().flat_map(|(_, path)| [("POST", path), ("DELETE", path)]))
         });
         let of_settings = of_settings.map(|(method, path)| ("routes.settings", method, path));

@@ -43,6 +43,8 @@ pub struct Endpoint {
     /// If given, the write is a PUT without these members.
     #[serde(default)]
     pub read_only: Vec<String>,
+    /// The error code of a read while the setting does not exist. The empty string then removes it with a DELETE.
+    pub absent_code: Option<i64>,
     /// The name of one of the table's permissions.
     pub permission: String,
 }

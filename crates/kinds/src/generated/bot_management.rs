@@ -41,6 +41,7 @@ pub(crate) static KIND: Kind = Kind {
             at: "",
             on_off: false,
             only_if_named: false,
+            absent_code: None,
             read_only: &["id", "using_latest_model", "stale_zone_configuration"],
             permission: Permission {
                 name: "Bot Management: Edit",

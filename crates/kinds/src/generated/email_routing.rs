@@ -80,6 +80,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -93,6 +94,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &["id", "tag", "priority", "source", "owner_worker_tag"],
                 permission: Permission {
                     name: "Email Routing Rules: Edit",

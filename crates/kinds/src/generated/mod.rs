@@ -16,6 +16,7 @@ pub(crate) mod cloudflare_account;
 pub(crate) mod compression_rule;
 pub(crate) mod configuration_rule;
 pub(crate) mod custom_error_rule;
+pub(crate) mod custom_hostname;
 pub(crate) mod d1_database;
 pub(crate) mod dns_publisher;
 pub(crate) mod dns_record;
@@ -97,6 +98,7 @@ pub static KINDS: &[&Kind] = &[
     &compression_rule::KIND,
     &configuration_rule::KIND,
     &custom_error_rule::KIND,
+    &custom_hostname::KIND,
     &dns_record::KIND,
     &email_routing::KIND,
     &email_routing_rule::KIND,
@@ -157,6 +159,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/compressionrules.json"),
     include_str!("crds/configurationrules.json"),
     include_str!("crds/customerrorrules.json"),
+    include_str!("crds/customhostnames.json"),
     include_str!("crds/dnsrecords.json"),
     include_str!("crds/emailroutings.json"),
     include_str!("crds/emailroutingrules.json"),

@@ -42,6 +42,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -55,6 +56,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -68,6 +70,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -81,6 +84,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -94,6 +98,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -107,6 +112,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -120,6 +126,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -133,6 +140,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -146,6 +154,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -159,6 +168,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -172,6 +182,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -185,6 +196,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/enabled",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -198,6 +210,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -211,6 +224,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -224,6 +238,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -237,6 +252,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -250,6 +266,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -263,6 +280,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -276,6 +294,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -289,6 +308,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -302,6 +322,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -315,6 +336,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -328,6 +350,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -341,6 +364,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -354,6 +378,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -367,6 +392,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -380,6 +406,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -393,6 +420,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -406,6 +434,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -419,6 +448,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -432,6 +462,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -445,6 +476,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -458,6 +490,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -471,6 +504,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -484,6 +518,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -497,6 +532,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -510,6 +546,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -523,6 +560,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -536,6 +574,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -549,6 +588,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -562,6 +602,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: true,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -575,6 +616,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -588,6 +630,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -601,6 +644,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -614,6 +658,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -627,6 +672,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -640,6 +686,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -653,6 +700,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -666,6 +714,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -679,6 +728,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -692,6 +742,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -705,6 +756,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -718,6 +770,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -731,6 +784,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -744,6 +798,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -757,6 +812,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -770,6 +826,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -783,6 +840,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -796,6 +854,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -809,6 +868,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: true,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -822,6 +882,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "/value",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission {
                     name: "Zone Settings: Edit",
@@ -835,6 +896,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission { name: "DNS: Edit", reads: "DNS: Read", on: GrantedOn::Zone },
             },
@@ -844,6 +906,7 @@ pub(crate) static KIND: Kind = Kind {
                 at: "",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
                 permission: Permission { name: "DNS: Edit", reads: "DNS: Read", on: GrantedOn::Zone },
             },
@@ -853,7 +916,22 @@ pub(crate) static KIND: Kind = Kind {
                 at: "",
                 on_off: false,
                 only_if_named: false,
+                absent_code: None,
                 read_only: &[],
+                permission: Permission {
+                    name: "SSL and Certificates: Edit",
+                    reads: "SSL and Certificates: Read",
+                    on: GrantedOn::Zone,
+                },
+            },
+            Endpoint {
+                path: "/zones/{parent}/custom_hostnames/fallback_origin",
+                wire: "/fallback_origin",
+                at: "",
+                on_off: false,
+                only_if_named: false,
+                absent_code: Some(1551),
+                read_only: &["status", "errors", "created_at", "updated_at"],
                 permission: Permission {
                     name: "SSL and Certificates: Edit",
                     reads: "SSL and Certificates: Read",
@@ -904,16 +982,28 @@ pub(crate) static KIND: Kind = Kind {
         fixed_key: false,
         unique: true,
     },
-    errors: &[ErrorRule {
-        on: &[Call::Read, Call::Update],
-        status: Some(401),
-        code: Some(1015),
-        says: None,
-        if_set: Some("argoSmartRouting"),
-        reason: Reason::ArgoNotEnabled,
-        advice: Some("the account lacks Argo Smart Routing, a paid add-on; enable it in the Cloudflare dashboard, or remove spec.argoSmartRouting"),
-        recheck: None,
-    }],
+    errors: &[
+        ErrorRule {
+            on: &[Call::Read, Call::Update],
+            status: Some(401),
+            code: Some(1015),
+            says: None,
+            if_set: Some("argoSmartRouting"),
+            reason: Reason::ArgoNotEnabled,
+            advice: Some("the account lacks Argo Smart Routing, a paid add-on; enable it in the Cloudflare dashboard, or remove spec.argoSmartRouting"),
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Read, Call::Update],
+            status: None,
+            code: Some(1456),
+            says: None,
+            if_set: Some("fallbackOrigin"),
+            reason: Reason::SaaSNotEnabled,
+            advice: Some("turn on Cloudflare for SaaS in the zone's dashboard, under SSL/TLS and Custom Hostnames, or remove spec.fallbackOrigin"),
+            recheck: None,
+        },
+    ],
     deletion_warning: None,
     holds_data: false,
     loses: None,
@@ -2024,6 +2114,22 @@ pub(crate) static KIND: Kind = Kind {
             outcome: None,
             listed: true,
             form: Form::Object(&[Member { name: "enabled", wire: "/enabled", form: Form::Verbatim }]),
+        },
+        Field {
+            name: "fallbackOrigin",
+            wire: "/fallback_origin/origin",
+            unset: WhenUnset::Kept,
+            initial: Some("\"\""),
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            kept_members: None,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            outcome: None,
+            listed: true,
+            form: Form::Verbatim,
         },
     ],
     status: &[

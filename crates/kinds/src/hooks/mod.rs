@@ -15,6 +15,7 @@ pub(crate) mod api_token;
 pub(crate) mod bulk_redirect_list;
 pub(crate) mod bulk_redirect_rule;
 pub mod cloudflare_account;
+pub mod custom_hostname;
 pub(crate) mod derived;
 pub mod dns_publisher;
 pub mod dns_record;

@@ -20,6 +20,9 @@ fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
         "pending-disabled" => canonical["dnssec"]["status"] = json!("disabled"),
         _ => {}
     }
+    if wire["fallback_origin"]["status"] == "pending_deletion" {
+        canonical["fallback_origin"]["origin"] = json!("");
+    }
     // Cloudflare takes this number, but returns it as a string.
     if let Ok(seconds) = text(wire, "proxy_read_timeout").parse::<u32>() {
         canonical["proxy_read_timeout"] = json!(seconds);
@@ -28,6 +31,21 @@ fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
 }
 
 fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
+    [awaited_registrar(wire), awaited_origin(&wire["fallback_origin"])]
+        .into_iter()
+        .flatten()
+        .reduce(|one, other| format!("{one}; {other}"))
+}
+
+fn awaited_origin(fallback: &Value) -> Option<String> {
+    let (origin, status) = (text(fallback, "origin"), text(fallback, "status"));
+    let is_settled = ["", "active", "pending_deletion"].contains(&status);
+    (!is_settled).then(|| {
+        format!("the fallback origin is not active yet; it needs a proxied record for {origin:?}, from a route or a DNSRecord")
+    })
+}
+
+fn awaited_registrar(wire: &Value) -> Option<String> {
     let record = text(&wire["dnssec"], "ds");
     match text(&wire["dnssec"], "status") {
         "pending" => Some(format!(

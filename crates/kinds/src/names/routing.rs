@@ -24,6 +24,8 @@ pub const POLICY_KIND: &str = "AccessPolicy";
 pub const GROUP_KIND: &str = "AccessGroup";
 /// The kind of a login method.
 pub const PROVIDER_KIND: &str = "AccessIdentityProvider";
+/// The kind that brings a customer's host into a zone.
+pub const CUSTOM_HOSTNAME_KIND: &str = "CustomHostname";
 /// The kind that sends some paths of a host to a Worker.
 pub const WORKER_ROUTE_KIND: &str = "WorkerRoute";
 /// The kind that has an address at `workers.dev`.

@@ -29,6 +29,8 @@ pub struct Endpoint {
     pub on_off: bool,
     /// Whether an export leaves it out, because even its read fails without a paid add-on.
     pub only_if_named: bool,
+    /// The error code of a read while the setting does not exist. The empty string then removes it with a DELETE.
+    pub absent_code: Option<i64>,
     /// If not empty, the write is a PUT of the whole value without these members. Otherwise it is a PATCH.
     pub read_only: &'static [&'static str],
     /// The permission that it requires.

@@ -403,8 +403,10 @@ impl Queue {
                 return;
             }
             Requeue::Unsettled(delay) | Requeue::Pending(delay) => {
-                let drift = self.schedule_of(unit, now).drift;
-                (drift.unwrap_or(now + delay).min(now + delay), Class::Drift, RequeueCause::Drift)
+                let schedule = self.schedule_of(unit, now);
+                let is_shared = matches!((again, unit), (Requeue::Pending(_), UnitKey::Children { .. }));
+                let at = if is_shared { schedule.shared_poll(now, delay) } else { now + delay };
+                (schedule.drift.unwrap_or(at).min(at), Class::Drift, RequeueCause::Drift)
             }
             Requeue::Settled => {
                 let schedule = self.schedule_of(unit, now);

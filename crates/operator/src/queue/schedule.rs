@@ -26,6 +26,18 @@ pub(crate) struct Schedule {
     round: u64,
 }
 
+impl Schedule {
+    /// Returns a time within `delay` that the unit's other pending members get too, so that one list serves them all.
+    ///
+    /// The times lie on a grid that ends at the resync. Its step is a power of two, so a coarse grid is part of every finer one.
+    pub(super) fn shared_poll(&self, now: Instant, delay: Duration) -> Instant {
+        let (latest, step) = (now + delay, 1_u128 << delay.as_nanos().max(1).ilog2());
+        let Some(left) = self.resync.checked_duration_since(latest) else { return latest };
+        let early = left.as_nanos().next_multiple_of(step) - left.as_nanos();
+        latest - Duration::from_nanos_u128(early)
+    }
+}
+
 /// The schedules of all units.
 #[derive(Debug)]
 pub(crate) struct Schedules {
@@ -87,6 +99,21 @@ mod tests {
     use super::*;
 
     const INTERVAL: Duration = Duration::from_secs(600);
+
+    #[test]
+    fn members_that_became_pending_at_any_time_are_polled_together_and_never_late() {
+        let start = Instant::now();
+        let unit = UnitKey::Children { kind: "CustomHostname", parent: "zone".to_owned() };
+        let schedule = Schedules::new(Duration::from_secs(36_000), None, 7).of(&unit, start, start);
+        let mut polls = BTreeSet::new();
+        for second in 0..500 {
+            let now = start + Duration::from_secs(second);
+            let poll = schedule.shared_poll(now, INTERVAL);
+            assert!(poll > now && poll <= now + INTERVAL);
+            polls.insert(poll);
+        }
+        assert!(polls.len() <= 2, "{polls:?}");
+    }
 
     #[test]
     fn units_that_were_synced_together_spread_and_each_draws_once_for_all_its_members() {

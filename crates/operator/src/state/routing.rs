@@ -6,7 +6,8 @@ use cf_api::budget::Class;
 use cf_api::token::Secret;
 use kinds::Key;
 use kinds::names::routing::{
-    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND, SETTINGS_KIND,
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, CUSTOM_HOSTNAME_KIND, POLICY_KIND, POOL_KIND,
+    RECORD_KIND, SETTINGS_KIND,
 };
 use plan::dns::host::covers;
 use plan::routing::index::Index;
@@ -145,6 +146,11 @@ impl State {
         }
         if [POLICY_KIND, account_kind()].contains(&change.member.kind) {
             self.update_routing_index(|index, wakes| index.wake_logins(wakes));
+        }
+        if change.member.kind == CUSTOM_HOSTNAME_KIND {
+            self.routing_step(false, &mut Effects::default(), |cx| {
+                cx.index.custom_hostname_changed(&change.member.key, cx.resources, cx.wakes)
+            });
         }
         if [BALANCER_KIND, POOL_KIND].contains(&change.member.kind) {
             self.routing_step(false, &mut Effects::default(), |cx| {

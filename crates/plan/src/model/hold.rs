@@ -38,7 +38,7 @@ pub struct Hold {
     pub is_unexplained: bool,
     /// Whether Cloudflare has ignored an edit, and the object is still safe to depend on.
     pub is_ignored: bool,
-    /// Whether the object has all that can be applied, although a reference is unresolved.
+    /// Whether the object has all that can be applied, although a reference is unresolved or Cloudflare has yet to activate it.
     pub(crate) is_in_sync: bool,
     /// What a deletion waits for, where the reason does not tell.
     pub(crate) obstacle: Obstacle,

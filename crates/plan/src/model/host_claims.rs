@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::text;
-use kinds::names::routing::{PUBLISHER_KIND, RECORD_KIND, TUNNEL_KIND};
+use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, PUBLISHER_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::{Kind, Reason, Resource, names};
 use serde_json::Value;
 
@@ -30,9 +30,9 @@ fn rank(kind: &Kind) -> Option<Rank> {
     }
 }
 
-/// Whether it is a custom domain that needs a record from elsewhere.
+/// Whether it is a custom domain that needs a record from elsewhere in the cluster.
 fn is_pages_domain(kind: &Kind) -> bool {
-    rank(kind) == Some(Rank::CustomDomain) && !kind.brings_record
+    rank(kind) == Some(Rank::CustomDomain) && !kind.brings_record && kind.name != CUSTOM_HOSTNAME_KIND
 }
 
 /// Returns where a DNSRecord leads, if that is a tunnel or another name.
@@ -121,6 +121,8 @@ fn claimed_hosts(member: &Member, object: &Value) -> Vec<(String, Extent)> {
     match (rank(kind), member.settings.trusted.is_tenant(&resource.metadata.namespace)) {
         (Some(Rank::Record), false) if gets_requests(member) => vec![(host, Extent::Record)],
         (Some(Rank::Record), true) => affected_by_record(&host, text(object, "type")),
+        // A route that names a customer's host ahead of time must not keep the customer out.
+        (_, false) if kind.name == CUSTOM_HOSTNAME_KIND => vec![(host, Extent::Record)],
         (Some(Rank::Balancer | Rank::CustomDomain), _) => vec![(host, Extent::Name)],
         (None, true) if gets_requests(member) => vec![(host, Extent::Suffix)],
         _ => Vec::new(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::Reason;
-use kinds::names::routing::{BALANCER_KIND, RECORD_KIND, TUNNEL_DOMAIN, TUNNEL_KIND};
+use kinds::names::routing::{BALANCER_KIND, CUSTOM_HOSTNAME_KIND, RECORD_KIND, TUNNEL_DOMAIN, TUNNEL_KIND};
 
 use super::aliases::Endless;
 use super::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domain};
@@ -46,7 +46,8 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
     }
     if !facts.surroundings.unread.is_empty() {
         let domains = kinds::KINDS.iter().filter(|kind| is_custom_domain(kind)).map(|kind| kind.name);
-        let unknown = facts.unknown(&Vec::from_iter(domains.chain([RECORD_KIND, BALANCER_KIND])));
+        let unknown =
+            facts.unknown(&Vec::from_iter(domains.chain([RECORD_KIND, BALANCER_KIND, CUSTOM_HOSTNAME_KIND])));
         way.links.extend(unknown.map(|health| Step::DNS.link("other records", health)));
     }
     let (zone, is_active) = zone::link(facts, host, named, &reported, &way);

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use ipnet::IpNet;
-use kinds::names::routing::WORKER_ROUTE_KIND;
+use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, WORKER_ROUTE_KIND};
 use kinds::{Key, Kind, Reason};
 
 use super::aliases::ALIASES_MAX;
 use super::checked::{ACTIVE, Findings, PAUSED};
+use super::customer::Customer;
 use super::gate::Gate;
 use super::health::{Standby, Standing};
 use super::policies::{Admission, Directory};
@@ -36,7 +37,9 @@ pub(super) const ANY: &str = "*";
 
 /// Whether a kind attaches one hostname to a product, as the custom domains of Workers, Pages and R2 do.
 pub(super) fn is_custom_domain(kind: &Kind) -> bool {
-    kind.identity.conflict == Reason::HostnameConflict && kind.identity.fixed_key
+    kind.identity.conflict == Reason::HostnameConflict
+        && kind.identity.fixed_key
+        && kind.name != CUSTOM_HOSTNAME_KIND
 }
 
 /// Whether a kind is a custom domain or a Worker route.
@@ -78,7 +81,7 @@ pub struct Facts {
     pub(super) tunnel_targets: BTreeMap<String, TunnelSource>,
     /// The target of each host's CNAME.
     pub(super) cnames: BTreeMap<String, String>,
-    /// The names that a CNAME points at.
+    /// The names that a CNAME points at, and the origins of customers' hosts.
     pub(super) aliases: BTreeSet<String>,
     /// The Host headers that load balancers send to tunnels in place of the visitor's.
     pub(super) origin_hosts: BTreeSet<String>,
@@ -114,6 +117,7 @@ pub(super) struct HostFacts {
     pub(super) balancers: Vec<Balancer>,
     pub(super) publications: Vec<Publication>,
     pub(super) domains: Vec<Domain>,
+    pub(super) customers: Vec<Customer>,
     /// Each with one of its addresses.
     pub(super) applications: Vec<(String, Arc<Application>)>,
     pub(super) workers: Vec<WorkerRoute>,
@@ -138,6 +142,7 @@ impl HostFacts {
         let ids = routes.chain(self.published.iter().map(|route| &route.id));
         let ids = ids.chain(self.records.iter().map(|record| &record.id));
         let ids = ids.chain(self.balancers.iter().map(|balancer| &balancer.id));
+        let ids = ids.chain(self.customers.iter().map(|customer| &customer.id));
         ids.chain(of_links.filter_map(|link| link.object.as_ref()))
     }
 

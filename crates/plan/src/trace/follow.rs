@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use kinds::Reason;
 
 use super::causes::{CauseOrder, Causes};
+use super::customer::Customer;
 use super::facts::{Facts, is_foreign};
 use super::live::Live;
 use super::login::NO_POLICY;
@@ -93,6 +94,7 @@ impl<'f> Follower<'f> {
             access: public.map_or(Access::Private, |public| public.access),
             entry: public.map_or(Entry::Login, |public| public.entry),
             paths,
+            customer_records: self.facts.customer(self.name).map(Customer::records).unwrap_or_default(),
             down: problems.down.into_vec(),
             open: problems.open.into_vec(),
             standbys: problems.standbys.into_vec(),

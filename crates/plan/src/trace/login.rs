@@ -252,7 +252,11 @@ pub(super) fn of_admission(
         }
         Protection::OpenByMistake => login.advice = own_advice(open_warning(admission)),
         Protection::MayBeUnproxied => {
-            remark = "it applies only if the zone is active and the record is proxied";
+            remark = if context.way.is_of_customer {
+                "it applies only if the customer's zone is not in your account"
+            } else {
+                "it applies only if the zone is active and the record is proxied"
+            };
             (login.access, login.entry) = (Access::Unknown, Entry::Unknown);
         }
         Protection::KeepsStrangersOut => {

@@ -20,7 +20,7 @@
 //!
 //! 1. [`ResourceFacts`] reduces one resource to what the trace needs. The operator keeps these in its cache.
 //! 2. [`declared`] combines them with the routes and their Warnings into [`Facts`], indexed by hostname.
-//! 3. The `tracer` passes each request through the `zone`, the `balancer` or the `dns` records, the `login`, the `worker` routes and
+//! 3. The `tracer` passes each request through the `zone` or its `customer`'s hostname, the `balancer` or the `dns` records, the `login`, the `worker` routes and
 //!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten` and the `login_gap` of its site, and gives the verdict on the host.
 //! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
 //!    [`HostChecks`], whose result returns to step 2. An [`Edit`] follows each host before and after a dry run.
@@ -35,6 +35,7 @@
 
 mod access;
 mod access_rules;
+mod actual;
 mod address;
 mod admitted;
 mod aliases;
@@ -42,6 +43,7 @@ mod balancer;
 mod causes;
 mod checked;
 mod compare;
+mod customer;
 pub mod declared;
 mod destination;
 mod dns;

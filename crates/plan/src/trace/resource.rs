@@ -9,13 +9,14 @@ use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{canonical, matches_pattern};
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
-    APPLICATION_KIND, CONFIGURATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND, PUBLISHER_KIND,
-    RECORD_KIND, TUNNEL_KIND,
+    APPLICATION_KIND, CONFIGURATION_KIND, CUSTOM_HOSTNAME_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND,
+    PROVIDER_KIND, PUBLISHER_KIND, RECORD_KIND, SETTINGS_KIND, TUNNEL_KIND,
 };
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
 use super::access_rules::{LoginMethod, Reference, Rules};
+use super::customer::CustomHostname;
 use super::facts::{Zone, ZoneState, is_attachment};
 use super::health::{Problem, Standby, Standing};
 use super::policies::{Group, Policies, Policy};
@@ -56,6 +57,12 @@ pub(super) enum Details {
     Provider(Option<String>, LoginMethod),
     /// A custom domain or a Worker route.
     Attachment(Box<Attachment>),
+    CustomHostname(Box<CustomHostname>),
+    /// The settings of a Zone that name its fallback origin.
+    FallbackOrigin {
+        zone: Key,
+        origin: String,
+    },
     /// A Worker, a Pages project or a bucket.
     Site(Box<SiteResource>),
     /// A private route, with its network or hostname.
@@ -315,6 +322,12 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
             Details::Group(id(), Arc::new(Group { title, rules: Rules::read(spec, namespace) }))
         }
         PROVIDER_KIND => Details::Provider(id(), LoginMethod::read(spec)),
+        CUSTOM_HOSTNAME_KIND => Details::CustomHostname(Box::new(CustomHostname::of(resource))),
+        SETTINGS_KIND if resource.has_reason(kind.identity.conflict) => return None,
+        SETTINGS_KIND => Details::FallbackOrigin {
+            zone: target(kind, resource, zone_kind())?,
+            origin: resource.spec_str("/fallbackOrigin").filter(|origin| !origin.is_empty())?.to_owned(),
+        },
         name if name == zone_kind() => Details::Zone {
             name: canonical(as_text(&spec["name"])).into(),
             account: as_text(&spec["accountRef"]["name"]).into(),

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use kinds::Reason;
+use kinds::hooks::custom_hostname::CustomerRecord;
 use serde::Serialize;
 
 pub use super::access::Access;
@@ -275,6 +276,9 @@ pub struct Host {
     pub entry: Entry,
     /// Its paths.
     pub paths: Vec<Trace>,
+    /// For a customer's host: the DNS records that the customer must have.
+    #[serde(rename = "customerRecords", skip_serializing_if = "Vec::is_empty")]
+    pub customer_records: Vec<CustomerRecord>,
     /// The objects that ask for a path which ends in an error. The host is down if there is one.
     #[serde(skip)]
     pub down: Vec<Affected>,

@@ -7,21 +7,22 @@ use kinds::Reason;
 use kinds::hooks::access_application::covers;
 use kinds::names::routing::CONFIGURATION_KIND;
 
+use super::actual::{self, Actual};
 use super::address::{self, Address};
 use super::checked::CheckFinding;
 use super::end::End;
 use super::facts::{Facts, WorkerRoute, is_foreign};
 use super::live::login::InCloudflare;
 use super::live::tunnel::{Arrival, LiveRules, Served};
-use super::live::{self, AccessSettings, Live};
+use super::live::{self, Live};
 use super::login::{self, Context, Login};
 use super::passage::{Branch, Passage};
 use super::people::People;
 use super::request::{DeclaredRules, Request};
-use super::result::{Access, Health, Link, Outcome, Repair, State, Trace};
+use super::result::{Access, Health, Link, Outcome, State, Trace};
 use super::rule::{Doubt, Rule};
 use super::way::{Through, Way};
-use super::{dns, tunnel, worker};
+use super::{tunnel, worker};
 use crate::model::finding::{Entry, Step};
 use crate::routing::source::SOURCES;
 
@@ -42,19 +43,6 @@ pub(super) struct Tracer<'f> {
     /// The findings of the last host check by the start of their paths, unless there is `actual`.
     findings: BTreeMap<Option<&'f str>, Vec<CheckFinding<'f>>>,
     actual: Option<Actual<'f>>,
-}
-
-/// What was just read from Cloudflare about the host.
-struct Actual<'f> {
-    live: &'f Live,
-    /// The way that the manifests give it.
-    declared: Way,
-    /// Set if its record leads to another tunnel than that, as this text says.
-    moved: Option<String>,
-    repair: Repair,
-    is_unresolved: bool,
-    /// `None` unless the applications are known.
-    access: Option<AccessSettings<'f>>,
 }
 
 /// One path, before the host's other paths are known.
@@ -81,18 +69,7 @@ pub(super) enum Taker<'f> {
 impl<'f> Tracer<'f> {
     pub(super) fn new(facts: &'f Facts, live: Option<&'f Live>, host: &'f str) -> Self {
         let routes = SOURCES.iter().flat_map(|source| [source.route.kind, source.class.kind]);
-        let mut way = dns::resolve(facts, host);
-        let actual = live.map(|live| {
-            let corrected = live::dns::correct(facts, live, host, &way);
-            Actual {
-                live,
-                declared: std::mem::replace(&mut way, corrected.way),
-                moved: corrected.moved,
-                repair: corrected.repair,
-                is_unresolved: corrected.is_unresolved,
-                access: live.access_settings(facts, host),
-            }
-        });
+        let (way, actual) = actual::way(facts, live, host);
         let mut tracer = Self {
             facts,
             host,
@@ -379,10 +356,9 @@ impl<'f> Tracer<'f> {
 
     fn end(&self, passage: &Passage<'_, 'f>, has_worker: bool) -> End {
         let Passage { branch: Branch { through, rules, .. }, request, .. } = passage;
-        let is_unresolved = |actual: &Actual<'_>| actual.is_unresolved || actual.live.lacks_zone(self.host);
         match (through, passage.served, request.rule) {
             _ if self.way.is_site_address && self.way.origin.is_some() => End::Origin,
-            _ if self.actual.as_ref().is_some_and(is_unresolved) => End::Unresolved,
+            _ if self.actual.as_ref().is_some_and(Actual::leads_nowhere) => End::Unresolved,
             _ if self.way.is_proxied == Some(false) => End::DnsOnly,
             (None, ..) if self.way.origin.is_none() => End::Unknown,
             _ if has_worker => End::Worker,
@@ -412,8 +388,10 @@ impl<'f> Tracer<'f> {
             (self, passage);
         let (tunnel, host) = (&through.tunnel, through.host.as_deref().unwrap_or(self.host));
         let live = self.actual.as_ref().map(|actual| actual.live);
-        let mut links =
-            live.and_then(|live| live::tunnel::links(facts, live, self.host, tunnel)).unwrap_or_else(|| {
+        let actual = self.actual.as_ref();
+        let mut links = actual
+            .and_then(|actual| live::tunnel::links(facts, actual.live, actual.record, tunnel))
+            .unwrap_or_else(|| {
                 vec![tunnel::tunnel_link(facts, tunnel), tunnel::connector_link(facts, tunnel)]
             });
         if !is_foreign(tunnel) {

@@ -26,6 +26,8 @@ pub(super) struct Way {
     pub(super) is_balanced: bool,
     /// Whether the host is an address that Cloudflare gives to a site. Without an `origin`, it is closed or not known.
     pub(super) is_site_address: bool,
+    /// Whether a CustomHostname brings the requests.
+    pub(super) is_of_customer: bool,
     /// Whether a manifest asks for the host to resolve.
     pub(super) asks_for_record: bool,
     /// Whether an edit of the record, the load balancer or a pool has not reached Cloudflare, so that the requests may go elsewhere.

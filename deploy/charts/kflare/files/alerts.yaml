@@ -203,7 +203,7 @@
   description: "Account {{ $labels.account }} has {{ $value }} requests left, so changes are delayed."
 
 - alert: KflareResourcesNotReady
-  expr: sum by (kind, reason) (kflare_resources{RELEASE,ready!="True",reason!="Paused"}) > 0
+  expr: sum by (kind, reason) (kflare_resources{RELEASE,ready!="True",reason!~"Paused|PendingValidation"}) > 0
   summary: Resources are not Ready
   description: '{{ $value }} of kind {{ $labels.kind }}: {{ or $labels.reason "no status yet" }}.'
 

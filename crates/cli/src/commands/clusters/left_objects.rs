@@ -245,7 +245,7 @@ async fn read(readers: &[Reader], list: &ObjectList) -> (Vec<Value>, Option<Read
                 found.extend(zones);
                 was_read = true;
             }
-            Err(ReadFault::Api(error)) if error.lacks_zero_trust() => return (found, None),
+            Err(ReadFault::Api(error)) if error.lacks_product() => return (found, None),
             Err(fault) if is_temporary(&fault) => return (found, Some(fault)),
             Err(fault) => refusal = Some(fault),
         }

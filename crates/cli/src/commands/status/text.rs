@@ -228,6 +228,14 @@ impl Text {
                 }
             }
         }
+        if !host.customer_records.is_empty() {
+            self.0.heading("Records that the customer must have");
+        }
+        for record in &host.customer_records {
+            // A record is copied whole, so it is never wrapped.
+            self.0.text += &format!("  {}\n", cf_api::sanitize::one_line(&record.to_string(), usize::MAX));
+            self.0.line((Tone::Plain, "    "), "", record.purpose);
+        }
     }
 }
 

@@ -172,6 +172,7 @@ fn settings(table: &Table, settings: &Settings) -> Code {
             at,
             on_off: on_off.code(),
             only_if_named: false.code(),
+            absent_code: None::<i64>.code(),
             read_only: routes.read_only.code(),
             permission: permission(table.permissions.iter().find(|it| it.calls.contains(&Purpose::Read))?),
         }))
@@ -183,7 +184,9 @@ fn settings(table: &Table, settings: &Settings) -> Code {
             return at_item(wire, settings.on_off && field.type_ == Type::Boolean).filter(|_| !is_shared);
         };
         let needed = table.permissions.iter().find(|it| it.name == own.permission)?;
-        Some(literal!(own => Endpoint { path, wire: Code::text(wire), at, on_off, only_if_named, read_only, permission: permission(needed) }))
+        // A field may be one member of its endpoint's value.
+        let wire = wire.rsplit_once('/').filter(|(outer, _)| !outer.is_empty()).map_or(wire, |(outer, _)| outer);
+        Some(literal!(own => Endpoint { path, wire: Code::text(wire), at, on_off, only_if_named, absent_code, read_only, permission: permission(needed) }))
     });
     let endpoints = at_item("", false).filter(|_| is_shared).into_iter().chain(own);
     literal!(settings => Settings { endpoints: Code::Slice(endpoints.collect()), after, toggles })

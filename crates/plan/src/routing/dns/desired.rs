@@ -190,7 +190,8 @@ fn desired_host(exposed: &Exposed, host: &str, tunnel: &Arc<TunnelName>) -> Desi
         RouteState::Going => DesiredHost::LetGo,
         RouteState::Served => match &exposed.options {
             Some(options)
-                if options.manages_dns && exposed.without_dns.get(host) == Some(&OptOut::Foreign) =>
+                if options.manages_dns
+                    && matches!(exposed.without_dns.get(host), Some(OptOut::Foreign | OptOut::Customer)) =>
             {
                 DesiredHost::Freeze
             }

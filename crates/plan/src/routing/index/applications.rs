@@ -10,12 +10,12 @@ use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::store::Row;
+use super::wakes::{may_name, texts_of_host};
 use super::{Index, TunnelSource};
 use crate::model::finding::Scope;
 use crate::routing::model::login_paths::Addresses;
-use crate::routing::model::{Application, Notice, Resources, Role, Severity, Wakes, account_kind, covering};
-use crate::routing::source::gateway::GATEWAYS;
-use crate::routing::source::member_of;
+use crate::routing::model::{Application, Notice, Resources, Severity, Wakes, account_kind};
+use crate::routing::source::{RouteSource, member_of};
 use crate::routing::tunnel::opened::{Opened, checked, opened, protected};
 use crate::routing::tunnel::rules::Rule;
 use crate::{MemberId, RouteKey};
@@ -35,10 +35,7 @@ fn host_texts(application: &Application) -> impl Iterator<Item = String> {
         .addresses()
         .map(|(host, _)| host)
         .chain(application.unprotected.iter().map(String::as_str));
-    hosts.flat_map(|host| {
-        let own = host.rsplit_once('*').map_or_else(|| format!("\"{host}"), |(_, end)| end.to_owned());
-        covering(host).skip(1).chain([own]).map(|text| text + "\"")
-    })
+    hosts.flat_map(texts_of_host)
 }
 
 impl Index {
@@ -68,38 +65,18 @@ impl Index {
         self.memory.logins.is_used |= !created.is_empty();
         // The watch event of kflare's own create changes nothing for the unit.
         let is_own_create = self.memory.logins.unseen_writes.remove(key).is_some() && before.is_none();
-        let names_host =
-            |row: &Row| str::from_utf8(&row.bytes).is_ok_and(|json| texts.iter().any(|it| json.contains(it)));
         all.extend(now.map(|now| (key.clone(), now)));
-        let mut affected = Vec::new();
-        for (from, route, row) in self.routes() {
+        let is_affected = |from: &RouteSource, route: &Key, row: &Row| {
             let is_near = route.namespace == key.namespace;
             let is_listed = || created.iter().any(|created| created.lists(&from.key(route.clone())));
-            if is_near
+            is_near
                 && (row.application.as_deref() == Some(&key.name) || from.route.is_optional && is_listed())
-                || (is_near || row.application.is_some()) && names_host(row)
-            {
-                affected.push((from, route.clone()));
-                affected.extend(row.parents.iter().map(|parent| (&GATEWAYS, parent.clone())));
-                if from.route.role == Role::Parent {
-                    affected.extend(self.children(route.clone()).map(|(from, key, _)| (from, key.clone())));
-                }
-            }
+                || (is_near || row.application.is_some()) && may_name(row, &texts)
+        };
+        // Otherwise the reconcile of the rules queues the unit.
+        if !self.wake_routes_where(wakes, is_affected) && !is_own_create {
+            self.wake_logins(wakes);
         }
-        if affected.is_empty() {
-            // Otherwise the reconcile of the rules queues the unit.
-            if !is_own_create {
-                self.wake_logins(wakes);
-            }
-            return;
-        }
-        self.watched.changes += 1;
-        let count = self.watched.changes;
-        for (from, key) in affected {
-            wakes.push(from.member(&key));
-            self.store_mut(from.route).rows.entry(key).and_modify(|row| row.changed = count);
-        }
-        self.routes_changed(wakes);
     }
 
     /// Returns the deleted applications of these hosts. A write for such a host may have ended their wait.

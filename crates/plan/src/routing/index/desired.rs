@@ -298,7 +298,10 @@ impl Index {
     fn compare_within(&mut self, account: &str, view: &RoutingView, wakes: &mut Wakes) {
         let Some(desired_hosts) = self.desired_hosts(view, account) else { return };
         let zones = self.zone_names(account);
-        let is_outside = desired_hosts.hosts.keys().any(|host| zone_of(host, &zones).is_none());
+        let is_outside = desired_hosts
+            .hosts
+            .keys()
+            .any(|host| zone_of(host, &zones).is_none() && !self.has_custom_hostname(host));
         // A zone may have become active since it was listed.
         let is_inactive = !self.is_preview()
             && self.zones_of(account).iter().any(|facts| facts.inactive.is_some())

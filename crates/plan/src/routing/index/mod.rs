@@ -12,6 +12,7 @@ mod balancers;
 mod cached_tunnel;
 mod closing;
 mod connector;
+pub(super) mod customer_hosts;
 pub mod dependents;
 mod desired;
 mod digested;
@@ -55,7 +56,9 @@ mod watched;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PUBLISHER_KIND, TUNNEL_KIND};
+use kinds::names::routing::{
+    APPLICATION_KIND, BALANCER_KIND, CUSTOM_HOSTNAME_KIND, PUBLISHER_KIND, TUNNEL_KIND,
+};
 use kinds::{Key, Resource};
 
 pub use self::connector::ConnectorNeed;
@@ -179,6 +182,7 @@ impl Index {
                 .iter()
                 .all(|kind| !cache.watches(kind) || cache.is_ready_for(kind))
             && knows_tunnels
+            && (self.watched.custom_hostnames.are_listed || !cache.watches(CUSTOM_HOSTNAME_KIND))
             && (self.settings.config.host_ownership != HostOwnership::Namespace || cache.has_listed_holders())
             && (self.watched.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }

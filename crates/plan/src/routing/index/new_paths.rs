@@ -27,14 +27,15 @@ impl Index {
     pub(crate) fn needs_served_hosts(&self, view: &RoutingView) -> bool {
         match self.settings.config.host_ownership {
             HostOwnership::Shared => false,
-            HostOwnership::Routes => !view.shared_hosts.is_empty(),
+            HostOwnership::Routes => !view.shared_hosts.is_empty() || view.has_unshared_customer_host,
             HostOwnership::Namespace => true,
         }
     }
 
     /// Removes from each Ingress the new paths on hosts that other namespaces hold and do not share.
     pub(super) fn refuse_new_paths(&self, view: &mut RoutingView) {
-        let holders = self.find_exact_holders(view);
+        let mut holders = self.find_exact_holders(view);
+        holders.retain(|host, _| !view.customer_hosts.contains(host));
         if holders.is_empty() {
             return;
         }
@@ -157,8 +158,10 @@ fn is_contested(view: &RoutingView) -> bool {
 }
 
 /// The namespaces with which the routes share each host, by the host and their own namespace.
-fn shares(view: &RoutingView) -> BTreeMap<(String, String), AllowedNamespaces> {
-    let mut shares: BTreeMap<_, AllowedNamespaces> = BTreeMap::new();
+type Shares = BTreeMap<(String, String), AllowedNamespaces>;
+
+pub(super) fn shares(view: &RoutingView) -> Shares {
+    let mut shares = Shares::new();
     for route in
         view.exposed.iter().map(|routed| &routed.exposed).filter(|route| route.standing != RouteState::Going)
     {

@@ -32,6 +32,7 @@ impl Index {
     /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
     pub fn view(&self) -> Option<RoutingView> {
         let mut view = self.view_without_host_ownership()?;
+        self.refuse_customer_hosts(&mut view);
         let shared = self.refuse_published_hosts(&mut view);
         match self.settings.config.host_ownership {
             HostOwnership::Shared => {}
@@ -43,6 +44,7 @@ impl Index {
         }
         view.share_published_hosts(shared);
         self.apply_logins(&mut view);
+        self.close_customer_logins(&mut view);
         self.close_unpublished_paths(&mut view);
         self.close_restricted_paths(&mut view);
         if self.memory.logins.is_used {
@@ -191,6 +193,7 @@ impl Index {
         for one in served.take(if view.withdrawn.is_empty() { 0 } else { usize::MAX }) {
             one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
         }
+        self.mark_customer_hosts(&mut view);
         self.keep_hosts_in_previous(&mut view);
         Some(view)
     }

@@ -191,6 +191,7 @@ impl Index {
         let mut woken = self.refresh_default_tunnel(cache);
         let has_kinds = cache.has_kinds();
         self.load_applications(cache);
+        self.load_custom_hostnames(cache);
         self.refresh_parameters(cache, wakes);
         self.refresh_publishers(cache, wakes);
         self.refresh_network_grants(cache, wakes);

@@ -4,10 +4,22 @@ use std::collections::BTreeSet;
 
 use kinds::Key;
 
-use super::{Index, ManagedTunnel, TunnelSource};
+use super::{Index, ManagedTunnel, Row, TunnelSource};
 use crate::model::{Projection, RouteKey};
-use crate::routing::model::Wakes;
-use crate::routing::source::member_of;
+use crate::routing::model::{Role, Wakes, covering};
+use crate::routing::source::gateway::GATEWAYS;
+use crate::routing::source::{RouteSource, member_of};
+
+/// Returns texts of which a route's JSON has one if the route may serve a host, or a host that matches it as a pattern.
+pub(super) fn texts_of_host(host: &str) -> impl Iterator<Item = String> {
+    let own = host.rsplit_once('*').map_or_else(|| format!("\"{host}"), |(_, end)| end.to_owned());
+    covering(host).skip(1).chain([own]).map(|text| text + "\"")
+}
+
+/// Whether a route has one of those texts. That is much quicker than parsing it.
+pub(super) fn may_name(row: &Row, texts: &BTreeSet<String>) -> bool {
+    str::from_utf8(&row.bytes).is_ok_and(|json| texts.iter().any(|text| json.contains(text)))
+}
 
 impl Index {
     /// Queues every tunnel. Its reconcile in turn queues its zones, rules and connector.
@@ -62,6 +74,34 @@ impl Index {
         });
         let open: BTreeSet<RouteKey> = open.chain(others).collect();
         wakes.extend(open.iter().filter_map(member_of));
+    }
+
+    /// Counts some routes as changed, together with their Gateways and the routes of those that are Gateways, and queues what
+    /// that affects. Returns false if there is none.
+    pub(super) fn wake_routes_where(
+        &mut self,
+        wakes: &mut Wakes,
+        is_affected: impl Fn(&RouteSource, &Key, &Row) -> bool,
+    ) -> bool {
+        let mut affected = Vec::new();
+        for (from, route, row) in self.routes().filter(|(from, route, row)| is_affected(from, route, row)) {
+            affected.push((from, route.clone()));
+            affected.extend(row.parents.iter().map(|parent| (&GATEWAYS, parent.clone())));
+            if from.route.role == Role::Parent {
+                affected.extend(self.children(route.clone()).map(|(from, key, _)| (from, key.clone())));
+            }
+        }
+        if affected.is_empty() {
+            return false;
+        }
+        self.watched.changes += 1;
+        let count = self.watched.changes;
+        for (from, key) in affected {
+            wakes.push(from.member(&key));
+            self.store_mut(from.route).rows.entry(key).and_modify(|row| row.changed = count);
+        }
+        self.routes_changed(wakes);
+        true
     }
 
     /// Queues every route, for changes that can affect all of them, such as the set of tunnels.

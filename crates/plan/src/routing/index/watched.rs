@@ -7,6 +7,7 @@ use kinds::{Key, Resource};
 
 use super::balancers::TunnelOrigins;
 use super::cached_tunnel::CachedTunnel;
+use super::customer_hosts::CustomHostnames;
 use super::digested::Digested;
 use super::store::Store;
 use super::tunnels::TunnelSource;
@@ -48,6 +49,7 @@ pub struct WatchedObjects {
     /// The Tunnel resources that refer to the default tunnel.
     pub(crate) default_tunnel: BTreeSet<Key>,
     pub(super) balancers: TunnelOrigins,
+    pub(super) custom_hostnames: CustomHostnames,
     /// The change counter.
     pub(super) changes: u64,
     /// The change counter at the last change to a class.
@@ -76,6 +78,7 @@ impl WatchedObjects {
             cached_tunnels: BTreeMap::new(),
             default_tunnel: BTreeSet::new(),
             balancers: TunnelOrigins::default(),
+            custom_hostnames: CustomHostnames::default(),
             changes: 0,
             classes_changed: 0,
             routes_changed: 0,

@@ -149,7 +149,7 @@ pub struct Exposed {
     pub(crate) isolated_hosts: BTreeSet<String>,
     /// The hosts whose existing DNS records it may replace, even without an adoption policy.
     pub(crate) adopted_hosts: BTreeSet<String>,
-    /// The hosts of a published Gateway whose routes ask for no DNS record.
+    /// The hosts that need no DNS record: those of customers, and of a published Gateway's routes that ask for none.
     pub(crate) without_dns: BTreeMap<String, OptOut>,
     /// Set for a published Gateway.
     pub(crate) mark_rules: Option<Box<MarkRules>>,
@@ -180,6 +180,11 @@ impl Exposed {
     pub fn wants_record(&self, host: &str) -> bool {
         self.options.as_ref().is_none_or(|options| options.manages_dns)
             && !self.without_dns.contains_key(host)
+    }
+
+    /// Whether a CustomHostname brings the requests for one of its hosts.
+    pub(crate) fn is_customers(&self, host: &str) -> bool {
+        self.without_dns.get(host) == Some(&OptOut::Customer)
     }
 
     /// Whether it may replace the DNS records that one of its hosts has.

@@ -86,11 +86,13 @@ pub struct Options {
     pub attributes: Arc<RecordAttributes>,
 }
 
-/// The way in which a route of a published Gateway stays out of DNS.
+/// The way in which a host of a route stays out of DNS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum OptOut {
     /// With an annotation of external-dns. That may only be meant to leave the host to kflare, so an existing record stays.
     Foreign,
     /// With kflare's annotation.
     Own,
+    /// A CustomHostname brings its requests. An existing record stays, because visitors may still use it.
+    Customer,
 }

@@ -121,7 +121,7 @@ impl Unit for Zones {
         // No event signals that a host's zone was activated, or added in the dashboard.
         Ok(if hosts().any(|host| index.inactive_zone(account, host).is_some()) {
             NextCheck::Pending(POLL_INTERVAL_MAX)
-        } else if hosts().any(|host| zone_of(host, &names).is_none()) {
+        } else if hosts().any(|host| zone_of(host, &names).is_none() && !index.has_custom_hostname(host)) {
             NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)
         } else {
             NextCheck::Drift

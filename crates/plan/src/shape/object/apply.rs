@@ -95,6 +95,9 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     let update = if member.kind.content_routes().is_some() { upload::update } else { opening::update };
     match covered::update(task, |task| update(task, live, external))? {
         Step::Done => match (member.kind.hooks.checks.failing)(&member.object.spec, live) {
+            Some((reason, why)) if reason.awaits_activation() => {
+                Err(Hold { is_in_sync: true, ..Hold::new(reason, why) })
+            }
             Some((reason, why)) => {
                 let retry_after = Some(limits::POLL_INTERVAL_MAX);
                 Err(Hold { retry_after, ..Hold::new(reason, why) })

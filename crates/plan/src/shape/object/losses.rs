@@ -113,7 +113,7 @@ impl<'s> Search<'s> {
     }
 
     fn add_unread(&mut self, kind: &Kind, fault: ReadFault) {
-        if !matches!(&fault, ReadFault::Api(error) if error.lacks_zero_trust()) {
+        if !matches!(&fault, ReadFault::Api(error) if error.lacks_product()) {
             self.losses.unread.push((kind.name, fault));
         }
     }

@@ -146,6 +146,9 @@ fn write(task: &ApplyTask<'_>, live: &Value, group: &[(&Endpoint, &FieldDiff)]) 
     let call = match toggle {
         Some((_, path)) if first.to == true => request(Method::Post, path, context, "")?.body(json!({})),
         Some((_, path)) => request(Method::Delete, path, context, "")?,
+        None if endpoint.absent_code.is_some() && first.to == "" => {
+            request(Method::Delete, endpoint.path, context, "")?
+        }
         None => request(if is_put { Method::Put } else { Method::Patch }, endpoint.path, context, "")?
             .body(body.clone()),
     };

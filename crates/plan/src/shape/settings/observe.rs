@@ -54,6 +54,11 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
     };
     let seen = match answer {
         ReadResponse::One(response) if endpoint.accepts(&response) => Observed::Seen(response, began),
+        ReadResponse::Failed(ReadFault::Api(error))
+            if endpoint.absent_code.is_some_and(|code| error.has_code(code)) =>
+        {
+            Observed::Seen(json!({}), began)
+        }
         ReadResponse::Failed(fault) => Observed::Failed(fault),
         _ => Observed::Failed(unexpected_response()),
     };

@@ -1,6 +1,7 @@
 //! Builds [`Facts`] from what the cluster declares: manifests, statuses and the operator's findings.
 
 mod checked;
+mod customers;
 mod directory;
 mod https;
 mod owners;
@@ -72,12 +73,13 @@ impl Declared {
             published::add(&mut facts, &all, publisher, hosts);
         }
         resources::add(&mut facts, &all, has_owners);
+        customers::add(&mut facts, &all);
         if has_owners {
             owners::excuse_strangers(&mut facts);
         }
         sites::add(&mut facts, &all);
         warnings::attach(&mut facts);
-        facts.aliases = facts.cnames.values().cloned().collect();
+        facts.aliases.extend(facts.cnames.values().cloned());
         let pools =
             facts.hosts.values().flat_map(|named| &named.balancers).flat_map(|balancer| &balancer.pools);
         facts.origin_hosts =

@@ -6,12 +6,13 @@ use std::sync::Arc;
 
 use kinds::Reason;
 
+use crate::model::finding::Impact;
 use crate::model::{Event, MemberId};
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::{Notice, Severity};
 
 pub(super) fn apply(view: &mut RoutingView, reports: &[(MemberId, Vec<Event>, bool)]) {
-    if view.shared_hosts.is_empty() {
+    if view.shared_hosts.is_empty() && view.customer_hosts.is_empty() {
         return;
     }
     let reports = BTreeMap::from_iter(reports.iter().map(|(route, events, _)| (route, events)));
@@ -19,9 +20,13 @@ pub(super) fn apply(view: &mut RoutingView, reports: &[(MemberId, Vec<Event>, bo
     for route in view.exposed.iter_mut().map(|routed| &mut routed.exposed) {
         let events = reports.get(&route.route.key.member()).copied().into_iter().flatten();
         for event in events.filter(|event| event.reason == Reason::HostNotAllowed) {
-            let Some(finding) = &event.finding else { continue };
-            let Some(host) = finding.scope.named().iter().find(|host| view.shared_hosts.contains_key(*host))
+            let Some(finding) = event.finding.as_ref().filter(|finding| finding.impact != Impact::Advice)
             else {
+                continue;
+            };
+            let is_contested =
+                |host: &&String| view.shared_hosts.contains_key(*host) || view.customer_hosts.contains(*host);
+            let Some(host) = finding.scope.named().iter().find(is_contested) else {
                 continue;
             };
             let route = Arc::make_mut(route);

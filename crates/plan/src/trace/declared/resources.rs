@@ -137,6 +137,8 @@ fn add_one(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts) {
         | Details::Policy(..)
         | Details::Group(..)
         | Details::Provider(..)
+        | Details::CustomHostname(_)
+        | Details::FallbackOrigin { .. }
         | Details::Site(_) => {}
     }
 }

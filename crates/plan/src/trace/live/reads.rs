@@ -77,6 +77,9 @@ impl Wanted {
         self.default_tunnel = self.default_tunnel.take().or(default_tunnel);
         for (name, named) in facts.hosts.iter().filter(|(name, named)| named.is_listed && *name != ANY) {
             *self.hosts.entry(name.as_str().into()).or_default() |= named.asks_for_record();
+            for origin in named.customers.iter().filter_map(|customer| customer.hostname.origin.as_deref()) {
+                self.hosts.insert(origin.into(), true);
+            }
             if !named.balancers.is_empty() {
                 self.balanced.insert(name.clone());
             }

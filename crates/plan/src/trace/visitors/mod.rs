@@ -67,6 +67,9 @@ impl<'e> Edit<'e> {
     }
 
     fn add_host(self, host: &'e str, former_hosts: &mut FormerHosts<'e>, view: &mut VisitorsView) {
+        if self.keeps_custom_hostname(host) {
+            return view.retained.push(host.to_owned());
+        }
         let (old, new, of_host) =
             (Visits::new(self.before, host), Visits::new(self.after, host), self.of_host(host));
         let (mut changes, mut noticed) = (Vec::new(), BTreeSet::new());
@@ -129,6 +132,15 @@ impl<'e> Edit<'e> {
             view.retained.push(host.to_owned());
         }
         view.changes.extend(with_paths(changes, &noticed, failing));
+    }
+
+    /// Whether a host loses its CustomHostname, but neither its object in Cloudflare nor a rule.
+    fn keeps_custom_hostname(self, host: &str) -> bool {
+        let rules = |moment: Moment<'_>| moment.facts.hosts.get(host).map_or(0, |named| named.rules.len());
+        self.before.facts.customer(host).is_some_and(|customer| !self.written.contains(&customer.id))
+            && self.after.facts.customer(host).is_none()
+            && !self.after.facts.hosts.get(host).is_some_and(|named| named.asks_for_record())
+            && rules(self.before) == rules(self.after)
     }
 
     /// Returns the host at which the route or the site of a request had a login.

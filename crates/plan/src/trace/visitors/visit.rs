@@ -235,7 +235,9 @@ impl<'m> Visits<'m> {
         if facts.is_site_address(self.host) {
             return if trace.end == End::Origin { Gets::Answer } else { Gets::Nothing };
         }
-        let mut outages = trace.links.iter().filter_map(|link| link.health.outage).peekable();
+        // A pending custom hostname gets its visitors as soon as the customer acts, and no later plan would show that.
+        let outages = trace.links.iter().filter_map(|link| link.health.outage);
+        let mut outages = outages.filter(|reason| *reason != Reason::PendingValidation).peekable();
         let is_failing = outages.peek().is_some();
         let is_absent = match &trace.end {
             End::Unresolved | End::NoRule | End::Unrouted => true,

@@ -9,6 +9,7 @@ mod baseline;
 mod bills;
 mod buckets;
 pub(crate) mod clusters;
+mod customer_domains;
 mod doubts;
 mod exported;
 mod gate;

@@ -102,8 +102,9 @@ fn a_scenario_keeps_the_mail_server_from_every_kind_that_takes_a_host() {
     let files = std::fs::read_dir("../../scenarios/neighbours").unwrap();
     let scenarios =
         String::from_iter(files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()));
-    // A PagesDomain writes no record. It needs that of a DNSRecord.
-    for kind in kinds::KINDS.iter().filter(|kind| kind.takes_host && kind.name != "PagesDomain") {
+    // These write no record. They need that of a DNSRecord or of a customer.
+    let without_record = ["PagesDomain", "CustomHostname"];
+    for kind in kinds::KINDS.iter().filter(|kind| kind.takes_host && !without_record.contains(&kind.name)) {
         let expectation = format!("expect {}/", kind.name.to_lowercase());
         let is_refusal = |line: &str| line.starts_with(&expectation) && line.contains("a name of its own");
         assert!(

@@ -55,7 +55,7 @@ pub(crate) fn followed(snapshot: &Snapshot, host: &str, path: Option<&str>) -> H
     follow(&trace::declared(snapshot).into_facts(), host, path)
 }
 
-fn traced(snapshot: &Snapshot, url: &str) -> anyhow::Result<String> {
+pub(crate) fn traced(snapshot: &Snapshot, url: &str) -> anyhow::Result<String> {
     Ok(text::render(&report(snapshot, Some(&Request::parse(url)?))?, true, Page::plain(usize::MAX)))
 }
 

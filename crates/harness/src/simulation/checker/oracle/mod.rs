@@ -5,6 +5,7 @@
 //! A rule kind gets a [`RuleModel`] instead.
 
 mod access;
+mod custom_hostname;
 mod destinations;
 mod email_rules;
 mod ip_list;
@@ -74,6 +75,7 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &destinations::WEBHOOK,
     &destinations::POLICY,
     &destinations::LOGPUSH_JOB,
+    &custom_hostname::CUSTOM_HOSTNAME,
 ];
 
 /// A resource that is being checked, and the state around it.

@@ -21,11 +21,16 @@ struct Family {
     includes: fn(&Model) -> bool,
 }
 
-const FAMILIES: [Family; 4] = [
+const FAMILIES: [Family; 5] = [
     Family {
         salt: 0x7072_6f64_7563_0131,
         chance: 33,
-        includes: |it| !it.kind.starts_with("Access") && !is_pages_or_email(it) && !it.is_for_organisations(),
+        includes: |it| {
+            !it.kind.starts_with("Access")
+                && !is_pages_or_email(it)
+                && !it.is_for_organisations()
+                && it.kind != "CustomHostname"
+        },
     },
     Family { salt: 0x6163_6365_7373_000a, chance: 15, includes: |it| it.kind.starts_with("Access") },
     Family { salt: 0x7061_6765_7300_0029, chance: 12, includes: is_pages_or_email },
@@ -35,6 +40,7 @@ const FAMILIES: [Family; 4] = [
         chance: 12,
         includes: |it| it.is_for_organisations() || it.kind == "WorkerScript",
     },
+    Family { salt: 0x7361_6173_0095_7c02, chance: 5, includes: |model| model.kind == "CustomHostname" },
 ];
 
 fn is_pages_or_email(model: &Model) -> bool {

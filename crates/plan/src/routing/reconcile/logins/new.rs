@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 
 use crate::dns::zone::zone_of;
 use crate::model::{Lookup, access};
+use crate::routing::index::customer_hosts::no_login;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{ManagedTunnel, TunnelSource};
 use crate::routing::model::login::LoginRequest;
@@ -52,6 +53,9 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         mut spec: Value,
     ) -> Result<Value, Obstacle> {
         let (key, index) = (&request.application, &*self.cx.index);
+        if routed.exposed.is_customers(&key.name) {
+            return Err(Obstacle::Refused(no_login()));
+        }
         let source = routed.source.as_ref().ok_or(Obstacle::Pending)?;
         let tunnel = index.of(source).ok_or(Obstacle::Pending)?;
         let account = self.account(source, tunnel, &key.namespace)?;

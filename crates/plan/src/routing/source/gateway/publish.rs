@@ -153,7 +153,7 @@ fn listeners<'g>(
                 "keeps host {host:?} from getting a DNS record, but one that exists stays; set {DISABLE_DNS_MANAGEMENT} to \
                  \"true\" to remove it, or to \"false\" to publish the host"
             ),
-            OptOut::Own => String::new(),
+            OptOut::Own | OptOut::Customer => String::new(),
         };
         let scope = Scope::host(&host);
         if route.namespace == *holder {

@@ -1,0 +1,126 @@
+//! Tests what a plan, its gate and `kflare status` say about a customer's host, and what pending hostnames cost.
+
+use std::fmt::Write as _;
+
+use expect_test::expect;
+use plan::trace::State;
+
+use super::super::gate::FailOn::{Down, NewPublic};
+use super::audiences::view;
+use super::clusters::{perform, with_options, with_runner};
+use super::gate::failures;
+use super::visitors::{object, record, resource};
+use super::*;
+use crate::commands::status::tests::{followed, read, traced};
+
+const HOST: &str = "shop.customer.net";
+
+fn child(kind: &str, metadata: &str, spec: &str) -> String {
+    object(kinds::names::API_VERSION, kind, metadata, &format!("zoneRef: {{name: example-com}}, {spec}"))
+}
+
+/// The Zone, with a fallback origin. That of `web.example.com` leads to the default tunnel.
+fn saas(origin: &str) -> String {
+    resource("Zone", "example-com, annotations: {kflare.dev/adoption-policy: adopt}", "name: example.com")
+        + &child("ZoneSettings", "example-com", &format!("fallbackOrigin: {origin}.example.com"))
+}
+
+fn hostname(policy: &str) -> String {
+    child(
+        "CustomHostname",
+        &format!("shop, annotations: {{kflare.dev/deletion-policy: {policy}}}"),
+        &format!("hostname: {HOST}"),
+    )
+}
+
+fn ingress(annotations: &str) -> String {
+    super::visitors::ingress("cloudflare-tunnel", "web", annotations).replace(super::visitors::HOST, HOST)
+}
+
+fn server() -> String {
+    record("server", "type: A, content: 192.0.2.1, proxied: true")
+}
+
+fn judged(out: &mut String, title: &str, before: &str, edit: Ask<'_>) {
+    with_runner("", async |runner| {
+        apply(&runner.world, before);
+        perform(runner, "advance 2m").await;
+        let findings = ask(&runner.world, edit).await.unwrap();
+        let fails = |effect: &_| !failures(&findings, &[*effect], "").is_empty();
+        writeln!(out, "# {title}: {:?}", Vec::from_iter([Down, NewPublic].into_iter().filter(fails)))
+            .unwrap();
+        for line in view(&findings).lines().filter(|line| !line.starts_with("Plan:")) {
+            writeln!(out, "{line}").unwrap();
+        }
+    });
+}
+
+#[test]
+fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
+    let (mut out, own, route) = (String::new(), hostname("delete"), ingress(""));
+    let served = saas("web") + &own + &route;
+    judged(&mut out, "both", &saas("web"), Ask::apply(&(own.clone() + &route)));
+    judged(&mut out, "the hostname", &(saas("web") + &route), Ask::apply(&own));
+    judged(&mut out, "the route", &(saas("web") + &own), Ask::apply(&route));
+    judged(&mut out, "a server as the origin", &(saas("server") + &server()), Ask::apply(&own));
+    judged(
+        &mut out,
+        "with a login",
+        &(saas("web") + &own),
+        Ask::apply(&ingress("kflare.dev/login: me@example.com")),
+    );
+    let edit = own.replace("hostname:", "ssl: {method: http}, hostname:");
+    judged(&mut out, "another method", &served, Ask::apply(&edit));
+    judged(&mut out, "an origin without a record", &served, Ask::apply(&saas("gone")));
+    judged(&mut out, "an origin past the tunnel", &(served.clone() + &server()), Ask::apply(&saas("server")));
+    judged(&mut out, "deleted", &served, Ask::delete(&own));
+    let retained = hostname("retain");
+    judged(&mut out, "retained", &(saas("web") + &retained + &route), Ask::delete(&retained));
+    expect![""].assert_eq(&out);
+}
+
+#[test]
+fn the_status_prints_the_customers_records_and_follows_the_hostname_and_its_origin() {
+    with_options("cf.slow-customers=on", "", async |runner| {
+        apply(&runner.world, &(saas("web") + &hostname("delete") + &ingress("") + &server()));
+        let mut out = String::new();
+        for (steps, is_up) in [
+            ("", false),
+            ("cf set custom-hostname shop.customer.net status=active ssl.status=active", true),
+            (r#"patch customhostname/shop {"spec": {"customOriginServer": "server.example.com"}}"#, false),
+        ] {
+            perform(runner, &format!("{steps}\nadvance 11m")).await;
+            let snapshot = read(&runner.world, crate::tests::denying(&runner.world, |_| false)).await;
+            let host = followed(&snapshot, HOST, None);
+            assert_eq!((host.is_up, host.down.is_empty(), host.state < State::Broken), (is_up, is_up, is_up));
+            writeln!(out, "{}", traced(&snapshot, HOST).unwrap()).unwrap();
+        }
+        expect![""].assert_eq(&out);
+    });
+}
+
+#[test]
+fn pending_hostnames_share_one_list_whenever_they_were_created() {
+    with_options("cf.slow-customers=on", "", async |runner| {
+        apply(&runner.world, &saas("web"));
+        for number in 0..60 {
+            apply(
+                &runner.world,
+                &child("CustomHostname", &format!("c{number}"), &format!("hostname: c{number}.customer.net")),
+            );
+            perform(runner, "advance 11s").await;
+        }
+        perform(runner, "advance 30m").await;
+        let reads = |world: &World| {
+            let lines = world.cloudflare.log().lines().into_iter();
+            lines
+                .filter(|line| line.path.contains("/custom_hostnames") && !line.path.contains("fallback"))
+                .count()
+        };
+        let before = reads(&runner.world);
+        perform(runner, "advance 1h\nexpect customhostname/c59 Ready=False PendingValidation").await;
+        // One for each poll, which comes at least every ten minutes, and one for a drift check.
+        let count = reads(&runner.world) - before;
+        assert!((6..=9).contains(&count), "{count}");
+    });
+}

@@ -1,0 +1,290 @@
+//! Applies the CustomHostnames to a view. A customer's host needs no zone and no record, belongs to the namespace of its
+//! CustomHostname, and cannot have a login.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use kinds::json::text;
+use kinds::names::routing::CUSTOM_HOSTNAME_KIND;
+use kinds::names::{LOGIN, MANAGEMENT_POLICY};
+use kinds::{Key, Reason, Resource};
+
+use super::Index;
+use super::new_paths::shares;
+use super::view::{Routed, RoutingView};
+use super::wakes::{may_name, texts_of_host};
+use crate::dns::AllowedNamespaces;
+use crate::dns::host::{covers, is_wildcard};
+use crate::model::finding::{Finding, Impact, Scope};
+use crate::model::policy::forbids_writes;
+use crate::routing::model::login_paths::Says;
+use crate::routing::model::{HostOwnership, Notice, OptOut, Resources, RouteState, Severity, Wakes, warning};
+use crate::routing::tunnel::host_ownership::routes_of;
+
+/// What routing reads of a CustomHostname. The order of the fields is the order of precedence.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Claim {
+    /// Any namespace can create a resource for any host, so one without an object holds nothing.
+    lacks_object: bool,
+    is_observed: bool,
+    created: Timestamp,
+    key: Key,
+    allowed: AllowedNamespaces,
+    /// Whether this process has seen its hostname pending. No visitor can then depend on the rule of an earlier route.
+    was_pending: bool,
+}
+
+impl Claim {
+    fn of(resource: &Resource) -> Self {
+        let status = resource.status_str("/cloudflareMetadata/hostnameStatus");
+        Self {
+            lacks_object: resource.status_str("/cloudflareMetadata/customHostnameID").is_none(),
+            is_observed: forbids_writes(resource.annotation(MANAGEMENT_POLICY)),
+            created: resource.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
+            key: resource.key(),
+            allowed: AllowedNamespaces::of(resource).unwrap_or_default(),
+            // The object of a dry run has no status.
+            was_pending: resource.has_reason(Reason::PendingValidation)
+                && status.is_none_or(|status| status == "pending"),
+        }
+    }
+}
+
+/// The CustomHostnames of the cluster.
+#[derive(Debug, Default)]
+pub(super) struct CustomHostnames {
+    pub(super) are_listed: bool,
+    /// Each list is sorted.
+    by_host: BTreeMap<String, Vec<Claim>>,
+    hosts: BTreeMap<Key, String>,
+}
+
+impl CustomHostnames {
+    /// Reads one resource again, and returns the hosts that this affects.
+    fn update(&mut self, key: &Key, cache: &dyn Resources) -> Vec<String> {
+        let resource = cache.get(CUSTOM_HOSTNAME_KIND, key);
+        let mut now =
+            resource.found().map(|found| (text(&found.spec, "hostname").to_owned(), Claim::of(found)));
+        let before = self.hosts.remove(key).and_then(|host| {
+            let mut claims = self.by_host.remove(&host)?;
+            let claim = claims.remove(claims.iter().position(|claim| claim.key == *key)?);
+            self.by_host.extend((!claims.is_empty()).then(|| (host.clone(), claims)));
+            Some((host, claim))
+        });
+        if let Some((host, claim)) = &mut now {
+            // A share that is withdrawn later leaves the served paths, as on any other host.
+            let earlier =
+                before.as_ref().filter(|(was, earlier)| was == host && earlier.allowed == claim.allowed);
+            claim.was_pending |= earlier.is_some_and(|(_, earlier)| earlier.was_pending);
+            self.hosts.insert(key.clone(), host.clone());
+            let claims = self.by_host.entry(host.clone()).or_default();
+            claims.push(claim.clone());
+            claims.sort();
+        }
+        if before == now { Vec::new() } else { before.into_iter().chain(now).map(|(host, _)| host).collect() }
+    }
+
+    /// The claims to a host, the holder first. A wildcard covers one level of names, and yields to a hostname that exists.
+    fn of(&self, host: &str) -> &[Claim] {
+        let wildcard = host.split_once('.').and_then(|(_, domain)| self.by_host.get(&format!("*.{domain}")));
+        let named = self.by_host.get(host).into_iter().chain(wildcard);
+        named.min_by_key(|claims| claims[0].lacks_object).map_or(&[], Vec::as_slice)
+    }
+
+    /// The claims that decide about a route's host, by their own host. A wildcard gets the requests of the hostnames below it.
+    fn concerning<'c: 'h, 'h>(&'c self, host: &'h str) -> Vec<(&'h str, &'c [Claim])> {
+        match self.of(host) {
+            [] if is_wildcard(host) => {
+                let below = self.by_host.iter().filter(|(name, _)| covers(Some(host), name));
+                below.map(|(name, claims)| (name.as_str(), claims.as_slice())).collect()
+            }
+            [] => Vec::new(),
+            claims => vec![(host, claims)],
+        }
+    }
+}
+
+/// Whether the holder's namespace is this one, or any of its CustomHostnames shares the host with it.
+fn permits(claims: &[Claim], namespace: &str) -> bool {
+    let mut of_holder = claims.iter().filter(|claim| claim.key.namespace == claims[0].key.namespace);
+    of_holder.any(|claim| claim.key.namespace == namespace || claim.allowed.includes(namespace))
+}
+
+impl Index {
+    /// Reads all CustomHostnames once they have been listed.
+    pub(super) fn load_custom_hostnames(&mut self, cache: &dyn Resources) {
+        let all = &mut self.watched.custom_hostnames;
+        if !all.are_listed && cache.is_ready_for(CUSTOM_HOSTNAME_KIND) {
+            all.are_listed = true;
+            for member in cache.all(CUSTOM_HOSTNAME_KIND) {
+                all.update(&member.key, cache);
+            }
+        }
+    }
+
+    /// Reads one CustomHostname again, and queues the routes that may name its host if that matters to them.
+    pub fn custom_hostname_changed(&mut self, key: &Key, cache: &dyn Resources, wakes: &mut Wakes) {
+        if !self.watched.custom_hostnames.are_listed {
+            return;
+        }
+        let hosts = self.watched.custom_hostnames.update(key, cache);
+        let texts = BTreeSet::from_iter(hosts.iter().flat_map(|host| texts_of_host(host)));
+        if !texts.is_empty() {
+            self.wake_routes_where(wakes, |_, _, row| may_name(row, &texts));
+        }
+    }
+
+    /// Whether a CustomHostname names a host, so that no zone is likely to appear for it.
+    pub(crate) fn has_custom_hostname(&self, host: &str) -> bool {
+        !self.watched.custom_hostnames.of(host).is_empty()
+    }
+
+    /// Whether a host is in a zone of its route's account, where it can have visitors without a custom hostname. `None` until
+    /// the zones have been listed.
+    fn is_in_own_zone(&self, routed: &Routed, host: &str) -> Option<bool> {
+        let account = self.of(routed.source.as_ref()?)?.account.as_ref()?;
+        let mut zones = self.memory.zones.get(account)?.zones.iter();
+        Some(zones.any(|facts| kinds::hooks::domain_name::is_below(host, &facts.zone.name)))
+    }
+
+    /// Takes the record from each host of a route that is a customer's.
+    pub(super) fn mark_customer_hosts(&self, view: &mut RoutingView) {
+        if self.watched.custom_hostnames.by_host.is_empty() {
+            return;
+        }
+        for routed in &mut view.exposed {
+            let is_customers = |host: &&String| {
+                let (claims, is_in_own_zone) =
+                    (self.watched.custom_hostnames.of(host), self.is_in_own_zone(routed, host));
+                let namespace = &routed.exposed.claimant(host).key.namespace;
+                // Another namespace must not be able to take the record or the login from an ordinary host.
+                match claims.first() {
+                    None => false,
+                    Some(_) if claims.iter().any(|claim| claim.key.namespace == *namespace) => true,
+                    Some(first) if first.lacks_object => {
+                        is_in_own_zone == Some(false) && permits(claims, namespace)
+                    }
+                    Some(_) => is_in_own_zone != Some(true) || permits(claims, namespace),
+                }
+            };
+            for host in Vec::from_iter(routed.exposed.hosts.iter().flatten().filter(is_customers).cloned()) {
+                Arc::make_mut(&mut routed.exposed).without_dns.insert(host, OptOut::Customer);
+            }
+        }
+    }
+
+    /// Removes from each route the customers' hosts that another namespace holds and does not share.
+    pub(super) fn refuse_customer_hosts(&self, view: &mut RoutingView) {
+        let (all, ownership) = (&self.watched.custom_hostnames, self.settings.config.host_ownership);
+        if all.by_host.is_empty() || ownership == HostOwnership::Shared {
+            return;
+        }
+        let of_routes = shares(view);
+        for routed in view.exposed.iter_mut().filter(|routed| routed.exposed.standing != RouteState::Going) {
+            let mut objections = Vec::new();
+            for host in routed.exposed.named_hosts() {
+                let namespace = &routed.exposed.claimant(host).key.namespace;
+                for (name, claims) in
+                    all.concerning(host).into_iter().filter(|(_, claims)| !claims[0].lacks_object)
+                {
+                    if name == host {
+                        view.customer_hosts.insert(host.to_owned());
+                    } else if self.is_in_own_zone(routed, host) != Some(false) {
+                        break;
+                    }
+                    let share = of_routes.get(&(name.to_owned(), claims[0].key.namespace.to_string()));
+                    if !permits(claims, namespace) && !share.is_some_and(|list| list.includes(namespace)) {
+                        objections.push((host.to_owned(), &claims[0]));
+                        break;
+                    }
+                }
+            }
+            for (host, holder) in objections {
+                view.customer_hosts.insert(host.clone());
+                view.has_unshared_customer_host = true;
+                self.object_to(routed, &host, holder);
+            }
+        }
+    }
+
+    /// Refuses a host to a route, unless visitors may already depend on its rules.
+    fn object_to(&self, routed: &mut Routed, host: &str, holder: &Claim) {
+        let namespace = routed.exposed.claimant(host).key.namespace.clone();
+        let mut served = self.memory.served.values().filter_map(|tunnel| tunnel.rules.served_hosts.as_ref());
+        let has_rules = served
+            .any(|served| routes_of(served, host).any(|(_, route)| route.namespace == namespace))
+            || self.is_live_without_rules(routed) != Some(false);
+        // Otherwise a namespace could name a host ahead of time, and get the customer's requests once they arrive.
+        let has_no_visitors = holder.was_pending && self.is_in_own_zone(routed, host) == Some(false);
+        let cause = format!(
+            "it belongs to {CUSTOM_HOSTNAME_KIND} {}; use another host, or ask that namespace to list {namespace} in annotation {}",
+            holder.key,
+            kinds::names::ALLOWED_NAMESPACES
+        );
+        let route = Arc::make_mut(&mut routed.exposed);
+        if !has_rules || has_no_visitors {
+            let text = format!("host {host:?} is not served because {cause}");
+            let notice =
+                Notice::of_source(Severity::Blocking, Reason::HostNotAllowed, Scope::host(host), text);
+            route.deny_hosts(|name, _| (name == host).then(|| notice.clone()));
+        } else if route.standing == RouteState::Served
+            && self.settings.config.host_ownership == HostOwnership::Routes
+        {
+            let text = format!(
+                "host {host:?} keeps its rules, but would be refused if it were new, because {cause}"
+            );
+            let finding =
+                Finding { impact: Impact::Advice, ..Finding::new(Reason::HostNotAllowed, Scope::host(host)) };
+            route.notices.push(Notice::OfSource(
+                Severity::Advisory,
+                Reason::HostNotAllowed,
+                text,
+                Box::new(finding),
+            ));
+        }
+    }
+
+    /// Closes the paths of a customer's host that rely on a login from before it became one. No new login is created there.
+    pub(super) fn close_customer_logins(&self, view: &mut RoutingView) {
+        for (login, ..) in self.created_applications().filter(|(key, ..)| self.has_custom_hostname(&key.name))
+        {
+            let (host, paths) = (login.name.as_str(), view.login_paths.get(login));
+            for (position, routed) in view.exposed.iter_mut().enumerate() {
+                if !routed.exposed.is_customers(host) {
+                    continue;
+                }
+                let route = Arc::make_mut(&mut routed.exposed);
+                let is_protected = |own: usize| match paths {
+                    Some(paths) => paths.paths.iter().any(|path| {
+                        path.position == (position, own) && matches!(path.says, Says::Login | Says::Nothing)
+                    }),
+                    None => true,
+                };
+                let mut is_closed = false;
+                for (own, exposure) in route.exposures.iter_mut().enumerate() {
+                    if exposure.host.as_deref() == Some(host) && (exposure.is_protected || is_protected(own))
+                    {
+                        exposure.protect(None);
+                        is_closed = true;
+                    }
+                }
+                if is_closed {
+                    route.access.get_or_insert_default().checks.insert(Some(host.to_owned()), None);
+                    route.notices.push(warning(
+                        Scope::host(host),
+                        format!("host {host:?} returns 503, because {}", no_login()),
+                    ));
+                }
+            }
+        }
+    }
+}
+
+/// Says why a customer's host gets no login.
+pub(crate) fn no_login() -> String {
+    format!(
+        "annotation {LOGIN} cannot protect the host of a {CUSTOM_HOSTNAME_KIND}, whose requests may not pass Access; give the \
+         protected paths a host in your own zone"
+    )
+}

@@ -1,0 +1,167 @@
+//! Finds the way of a customer's host. It enters the zone of its CustomHostname, and then follows the record of the origin.
+
+use kinds::hooks::custom_hostname::{CustomerRecord, awaited_records, is_active};
+use kinds::hooks::domain_name::canonical;
+use kinds::json::text;
+use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, TUNNEL_DOMAIN};
+use kinds::{Key, Reason, Resource};
+
+use super::dns;
+use super::facts::Facts;
+use super::health::{reason_of, worded};
+use super::result::{Health, Link, State};
+use super::way::{Reported, Through, Way};
+use crate::model::MemberId;
+use crate::model::finding::Step;
+
+/// What a trace needs of a CustomHostname.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct CustomHostname {
+    pub(super) host: String,
+    pub(super) zone: Key,
+    /// `None` stands for the zone's fallback origin.
+    pub(super) origin: Option<String>,
+    has_object: bool,
+    is_active: bool,
+    /// Set if it matches its spec, but Cloudflare does not serve it.
+    pub(super) validation: Option<Health>,
+    /// The records that the customer must create, besides the host's own.
+    records: Vec<CustomerRecord>,
+}
+
+impl CustomHostname {
+    pub(super) fn of(resource: &Resource) -> Self {
+        let (host, metadata) = (text(&resource.spec, "hostname"), &resource.status["cloudflareMetadata"]);
+        let (has_object, mut records) = (metadata["customHostnameID"].is_string(), awaited_records(metadata));
+        records.extend(metadata["delegationTarget"].as_str().map(|target| CustomerRecord {
+            record_type: "CNAME",
+            name: format!("_acme-challenge.{}", host.trim_start_matches("*.")),
+            content: target.to_owned(),
+            purpose: "gets and renews the certificate, in place of any TXT record of this name",
+        }));
+        let validation = resource.condition().and_then(|ready| {
+            let reason = reason_of(ready).filter(|reason| reason.awaits_activation())?;
+            Some(Health::down(reason, worded(ready)))
+        });
+        let origin = if has_object { metadata } else { &resource.spec }["customOriginServer"].as_str();
+        Self {
+            host: host.to_owned(),
+            zone: Key::new(&resource.metadata.namespace, text(&resource.spec["zoneRef"], "name")),
+            origin: origin.filter(|origin| !origin.is_empty()).map(canonical),
+            has_object,
+            is_active: is_active(text(metadata, "hostnameStatus")),
+            validation,
+            records,
+        }
+    }
+}
+
+/// A CustomHostname, with what its zone adds.
+#[derive(Debug)]
+pub(super) struct Customer {
+    pub(super) id: MemberId,
+    pub(super) health: Health,
+    /// Its `origin` is the zone's fallback origin, if it has none of its own and a ZoneSettings names that.
+    pub(super) hostname: CustomHostname,
+}
+
+impl Facts {
+    /// Returns the CustomHostname that takes the requests for a host.
+    pub(super) fn customer(&self, host: &str) -> Option<&Customer> {
+        let named = self.hosts.get(host);
+        let wildcard = host.split_once('.').and_then(|(_, domain)| self.hosts.get(&format!("*.{domain}")));
+        let all = named.into_iter().chain(wildcard).flat_map(|named| &named.customers);
+        let customer = all.min_by_key(|customer| !customer.hostname.has_object)?;
+        // A host in one of our own zones follows its record, unless that is the customer's CNAME.
+        let is_alias = self.cnames.get(host).is_some_and(|target| !target.ends_with(TUNNEL_DOMAIN));
+        let has_own_record = named.is_some_and(|named| named.asks_for_record());
+        (!has_own_record || is_alias && customer.hostname.is_active).then_some(customer)
+    }
+}
+
+impl Customer {
+    /// The name whose record the requests follow. Empty if it is not known.
+    pub(super) fn origin(&self) -> &str {
+        self.hostname.origin.as_deref().unwrap_or_default()
+    }
+
+    /// Returns the records that the customer must create, or keep.
+    pub(super) fn records(&self) -> Vec<CustomerRecord> {
+        let own = CustomerRecord {
+            record_type: "CNAME",
+            name: self.hostname.host.clone(),
+            content: self
+                .hostname
+                .origin
+                .clone()
+                .unwrap_or_else(|| "(your zone's fallback origin)".to_owned()),
+            purpose: "sends the visitors to you",
+        };
+        [own].into_iter().chain(self.hostname.records.iter().cloned()).collect()
+    }
+
+    /// Returns the way of the origin, as it is for the requests of `host`.
+    pub(super) fn way_to_origin(&self, facts: &Facts, host: &str) -> Way {
+        let (origin, rule) = (self.origin(), facts.covering(host).find_map(|(_, named)| named.rules.first()));
+        let is_declared = facts.covering(origin).any(|(_, named)| named.asks_for_record());
+        let mut way =
+            if is_declared { dns::resolve(facts, origin) } else { self.undeclared(facts, rule.is_some()) };
+        if way.tunnels.is_empty() {
+            let of_alias = dns::route_tunnel(facts, facts.last_alias(origin));
+            let tunnel = if is_declared { of_alias } else { rule.map(|rule| &rule.tunnel) };
+            way.tunnels.extend(tunnel.cloned().map(Through::only));
+        }
+        let route = rule.and_then(|rule| rule.route.as_ref());
+        let problem = match route {
+            _ if way.is_proxied == Some(false) => Some("it is not proxied; set proxied to true".to_owned()),
+            Some(route) if way.tunnels.is_empty() && !way.is_balanced => Some(format!(
+                "it does not lead to the tunnel of {route}; point it there, or choose another origin"
+            )),
+            _ => None,
+        };
+        if let Some(record) = way.links.get_mut(1).filter(|_| is_declared) {
+            record.name = format!("origin {origin}, {}", record.name);
+            record.health =
+                record.health.clone().or_worse(problem.map(|why| Health::down(Reason::HostNotServed, why)));
+        }
+        if let Some(named) = facts.hosts.get(host) {
+            way.sync = way.sync.or_else(|| Reported::of(facts, host, named).at(Step::Tunnel));
+        }
+        Way { asks_for_record: !origin.is_empty(), ..way }
+    }
+
+    /// Returns the way of an origin whose record no manifest describes.
+    fn undeclared(&self, facts: &Facts, has_rule: bool) -> Way {
+        let (name, fix) = match &self.hostname.origin {
+            Some(origin) => (
+                format!("origin {origin}"),
+                "it has no record in this cluster; give it one with a route or a DNSRecord",
+            ),
+            None => (
+                "the zone's fallback origin".to_owned(),
+                "no manifest names it; set spec.fallbackOrigin of a ZoneSettings",
+            ),
+        };
+        // Only a route depends on where the origin leads.
+        let health = if has_rule { State::Warning } else { State::Unchecked }.because(fix);
+        let unread =
+            facts.unknown(&[kinds::names::routing::SETTINGS_KIND, kinds::names::routing::RECORD_KIND]);
+        let links =
+            vec![Step::Zone.link("", Health::UNCHECKED), Step::DNS.link(&name, health.or_worse(unread))];
+        Way { links, origin: Some(Step::Origin.link(name, Health::UNCHECKED)), ..Way::default() }
+    }
+
+    /// Puts the CustomHostname in front of the way of its origin.
+    pub(super) fn enter(&self, way: &mut Way) {
+        if let Some(zone) = way.links.first_mut() {
+            let name = format!("{CUSTOM_HOSTNAME_KIND} {}", self.id.key);
+            let health = self.health.clone().or_worse([zone.health.clone()]);
+            *zone = Link { name, health, object: Some(self.id.clone()), ..zone.clone() };
+        }
+        // Access does not apply if the customer's zone is in the same account, which no manifest shows.
+        way.is_proxied = None;
+        way.is_of_customer = true;
+        way.asked_by = Some(self.id.clone());
+        way.advice.clear();
+    }
+}
