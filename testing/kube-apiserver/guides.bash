@@ -88,7 +88,7 @@ uninstall_releases_a_stuck_namespace() {
     ! keep_cloudflare || fail "finalizers were removed while the operator ran"
     stop_operator
     ! check || fail "kflare check passed without an operator"
-    field_is '{.status.protectedTokenSecret.namespace}' kflare-system cloudflareaccount/main || fail "the Go kflare could not read the account"
+    field_is '{.status.protectedTokenSecret.namespace}' old cloudflareaccount/main || fail "the Go kflare could not read the account"
     quietly create ingress -n old web --rule 'web.example.com/=web:80'
     quietly patch -n old ingress/web --patch '{"metadata": {"finalizers": ["strrl.dev/cloudflare-tunnel-ingress-controller-controlled"]}}'
     control DELETE log >/dev/null
