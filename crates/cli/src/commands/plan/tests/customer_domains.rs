@@ -76,7 +76,30 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     judged(&mut out, "deleted", &served, Ask::delete(&own));
     let retained = hostname("retain");
     judged(&mut out, "retained", &(saas("web") + &retained + &route), Ask::delete(&retained));
-    expect![""].assert_eq(&out);
+    expect![[r#"
+        # both: [NewPublic]
+        ! shop.customer.net is new and public
+              no AccessApplication covers it
+        # the hostname: [NewPublic]
+        ! shop.customer.net is new and public
+              no AccessApplication covers it
+        # the route: [NewPublic]
+        ! shop.customer.net is new and public
+              no AccessApplication covers it
+        # a server as the origin: [NewPublic]
+        ! shop.customer.net is new and public
+              no AccessApplication covers it
+        # with a login: []
+        # another method: []
+        # an origin without a record: []
+        # an origin past the tunnel: []
+        # deleted: [Down]
+        ! shop.customer.net goes down
+              Cloudflare shows no zone for it; restore the zone, or add it to the token
+        # retained: [Down]
+        ! shop.customer.net goes down
+              Cloudflare shows no zone for it; restore the zone, or add it to the token
+    "#]].assert_eq(&out);
 }
 
 #[test]
@@ -95,7 +118,53 @@ fn the_status_prints_the_customers_records_and_follows_the_hostname_and_its_orig
             assert_eq!((host.is_up, host.down.is_empty(), host.state < State::Broken), (is_up, is_up, is_up));
             writeln!(out, "{}", traced(&snapshot, HOST).unwrap()).unwrap();
         }
-        expect![""].assert_eq(&out);
+        expect![[r#"
+            shop.customer.net/ (public)
+            FAIL  Zone       CustomHostname default/shop: PendingValidation: the hostname is pending, and its certificate is pending_validation; the customer must create these records: shop.customer.net CNAME to your zone's fallback origin, _cf-custom-hostname.shop.customer.net TXT e04d5eea-dd0b-4054-85e9-b31dd90635f4, _acme-challenge.shop.customer.net TXT 0c178872aaa1be1d55b86c756d3faf5c9cde03f49b6
+                  ^ first broken link
+            ok    DNS        origin web.example.com, CNAME to the tunnel
+            ok    Tunnel     edge (default tunnel)
+            -     Connector  cloudflared: not found in namespace kflare-system
+            ok    Route      Ingress default/shop
+            -     Service    default/web:80: the sandbox runs no Pods
+
+            Records that the customer must have
+              shop.customer.net CNAME web.example.com
+                  sends the visitors to you
+              _cf-custom-hostname.shop.customer.net TXT e04d5eea-dd0b-4054-85e9-b31dd90635f4
+                  proves ownership, if the CNAME record is to come last
+              _acme-challenge.shop.customer.net TXT 0c178872aaa1be1d55b86c756d3faf5c9cde03f49b6
+                  gets the certificate
+              _acme-challenge.shop.customer.net CNAME shop.customer.net.87580b5547e54fca.dcv.cloudflare.com
+                  gets and renews the certificate, in place of any TXT record of this name
+
+            shop.customer.net/ (public)
+            ok    Zone       CustomHostname default/shop
+            ok    DNS        origin web.example.com, CNAME to the tunnel
+            ok    Tunnel     edge (default tunnel)
+            -     Connector  cloudflared: not found in namespace kflare-system
+            ok    Route      Ingress default/shop
+            -     Service    default/web:80: the sandbox runs no Pods
+
+            Records that the customer must have
+              shop.customer.net CNAME web.example.com
+                  sends the visitors to you
+              _acme-challenge.shop.customer.net CNAME shop.customer.net.87580b5547e54fca.dcv.cloudflare.com
+                  gets and renews the certificate, in place of any TXT record of this name
+
+            shop.customer.net/ (public)
+            ok    Zone       CustomHostname default/shop
+            FAIL  DNS        origin server.example.com, DNSRecord default/server: it does not lead to the tunnel of Ingress default/shop; point it there, or choose another origin
+                  ^ first broken link
+            -     Origin     192.0.2.1
+
+            Records that the customer must have
+              shop.customer.net CNAME server.example.com
+                  sends the visitors to you
+              _acme-challenge.shop.customer.net CNAME shop.customer.net.87580b5547e54fca.dcv.cloudflare.com
+                  gets and renews the certificate, in place of any TXT record of this name
+
+        "#]].assert_eq(&out);
     });
 }
 
