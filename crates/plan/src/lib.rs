@@ -44,6 +44,7 @@ pub mod dns;
 pub mod failover;
 pub mod limits;
 pub mod model;
+mod next_check;
 pub mod observe;
 pub mod ownership;
 pub mod predict;
@@ -66,8 +67,9 @@ pub use model::{
     Act, CredId, Decision, Event, FieldDiff, Hold, Lookup, Member, MemberId, Memory, Observed, Outcome,
     Patch, Proof, Read, ReadResponse, Reply, Request, RouteKey, Snapshot, UnitKey, Write, can_be_id,
 };
+pub use next_check::NextCheck;
 pub use observe::absorb::absorb;
 pub use observe::read::{fold, fold_registry, reads};
 pub use predict::predict;
-pub use report::{NextCheck, Report, is_in_sync, report};
+pub use report::{Report, is_in_sync, report};
 pub use shape::List;

@@ -4,8 +4,6 @@
 //! Every resource gets a report, however the reconcile ended. An unchanged status is left out of the report so that it
 //! is not written again.
 
-use std::time::Duration;
-
 use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
@@ -20,13 +18,12 @@ use crate::decide::{account, held_deletion};
 use crate::model::conditions::{finding_condition, set_condition, set_conditions, transition_time};
 use crate::model::finding::{self, Remark};
 use crate::model::{
-    CreateIntent, Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step,
-    followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
+    Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, followed, gitops,
+    lag, policy, secret_content, shortened,
 };
+use crate::next_check::{NextCheck, next};
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
-use crate::ownership::{
-    claim, freeze, issued_secret, keeping, protection, registration, stored_form, successor,
-};
+use crate::ownership::{issued_secret, keeping, protection, registration, stored_form, successor};
 use crate::{limits, remarks, shape};
 
 /// Separates the message of a Ready resource from its warnings.
@@ -51,38 +48,6 @@ pub struct Report {
     pub offers_record: bool,
     /// The hold of a resource that stays Ready in spite of it. Such a resource may well differ from its object.
     pub unreported: Option<Box<Hold>>,
-}
-
-/// Specifies when to reconcile a member again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NextCheck {
-    /// The member is in sync. Reconcile at the next drift check or resync.
-    Drift,
-    /// Reconcile after this delay, or at the next drift check if that is sooner.
-    Unsettled(Duration),
-    /// The member is in sync, but its object does not work yet, such as a pending zone. Reconcile soon, and then with
-    /// back-off up to this delay or the drift interval.
-    Pending(Duration),
-    /// The member is waiting for a watched object. Reconcile when that changes, with a slow poll as a fallback.
-    Wait,
-    /// Retrying cannot help until the spec or the environment changes. Reconcile at the next resync.
-    Resync,
-    /// Cloudflare has refused for an unknown cause. Retry a few times within an hour, and then at the next resync.
-    Refused,
-    /// Reconcile after this delay, using this class of the API call budget.
-    After(Duration, Class),
-    /// Retry when the rate limit ends, after this delay. It does not count as a failure.
-    Throttled(Duration),
-    /// Retry with increasing back-off, waiting at least the given delay.
-    Fault(Option<Duration>),
-    /// Include the member in the unit's next reconcile.
-    Now(Class),
-    /// Reconcile on the next watch event, or immediately if the cache already has a newer version.
-    Event,
-    /// Keep the time that is already scheduled, because the member was not due and nothing about it has changed.
-    Unchanged,
-    /// Do not reconcile again, because the resource no longer exists.
-    Forget,
 }
 
 /// Returns the report for every member at the end of a reconcile.
@@ -437,59 +402,4 @@ pub fn warning(resource: &Resource) -> Option<&str> {
     let is_synced = resource.ready() == Some("True") && !resource.has_reason(Reason::Paused);
     let (remark, message) = finding::of_resource(resource)?;
     (is_synced && remark != Remark::StandbyReady).then_some(message)
-}
-
-fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
-    use kinds::retry::Retry;
-    let Some(hold) = hold else {
-        // A creating annotation that remains is removed once this status is written, or else after it has expired.
-        let is_labelled = |id: &str| member.kind.identity.label.is_some() && claim::awaits_status(member, id);
-        let awaits_status = member.kind.external_id(&member.object).is_some_and(is_labelled);
-        return match CreateIntent::of(&member.object).filter(|_| !policy::is_observed(member)) {
-            Some(_) if awaits_status => NextCheck::Now(member.class),
-            Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
-            None => {
-                let recheck = member.live.seen().and_then(member.kind.hooks.messages.recheck);
-                let pending =
-                    recheck.or_else(|| remarks::waits_for(member).map(|_| limits::POLL_INTERVAL_MAX));
-                let timed = (shape::of(member.kind).next_check)(member, now)
-                    .or(account::next_token_check(member, now));
-                pending
-                    .map(NextCheck::Pending)
-                    .or(timed.map(NextCheck::Unsettled))
-                    .unwrap_or(NextCheck::Drift)
-            }
-        };
-    };
-    match (hold.reason.retry(), hold.retry_after) {
-        // The freeze began during this reconcile, and the next one may have a token to renew.
-        _ if freeze::is_cause_of(member, hold) && freeze::hold(member).is_none() => {
-            NextCheck::After(limits::CATCH_UP_DELAY, Class::Retry)
-        }
-        (_, after) if freeze::is_cause_of(member, hold) => {
-            let renewal = (shape::of(member.kind).next_check)(member, now);
-            renewal.into_iter().chain(after).min().map_or(NextCheck::Drift, NextCheck::Unsettled)
-        }
-        // Waiting for the rate limit is not an error, and Cloudflare has said for how long.
-        (_, Some(after)) if hold.reason == Reason::RateLimited => {
-            NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
-        }
-        (_, Some(after)) if hold.awaits_peer => NextCheck::After(after, Class::Retry),
-        (Retry::Look, _) if policy::is_observed(member) => {
-            NextCheck::Unsettled(next_poll_delay(&member.object, now))
-        }
-        // The other settings still need their drift checks.
-        (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.token_rejected => {
-            NextCheck::Unsettled(after.unwrap_or(limits::REFUSED_SETTING_RECHECK))
-        }
-        (Retry::None, _) => NextCheck::Resync,
-        (Retry::Activation, _) => NextCheck::Pending(limits::POLL_INTERVAL_MAX),
-        (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
-        (Retry::Wait, None) => NextCheck::Wait,
-        (Retry::Look, _) => NextCheck::After(next_poll_delay(&member.object, now), Class::Drift),
-        (Retry::Rejected, Some(after)) => NextCheck::After(after, Class::Drift),
-        (Retry::Rejected, None) if hold.is_unexplained => NextCheck::Refused,
-        (Retry::Rejected, None) => NextCheck::Resync,
-        (Retry::Fault, after) => NextCheck::Fault(after),
-    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, SETTINGS_KIND};
 use plan::model::listed;
 use plan::routing::model::{Objects, Role, RoutingConfig, Selection, Watched};
 use plan::routing::source::Topology;
@@ -9,6 +10,7 @@ use plan::trace::is_read;
 use plan::{MemberId, RouteKey};
 
 use super::finding::{Blocker, Findings};
+use super::overlay::Overlay;
 use crate::manifest::{Manifest, validation};
 use crate::preview::routing_objects::{PlannedRoutes, all_routes, kind_of};
 
@@ -16,8 +18,20 @@ use crate::preview::routing_objects::{PlannedRoutes, all_routes, kind_of};
 const KFLARE: &str = kinds::names::gateway::CONTROLLER_PREFIX;
 
 /// Whether a resource can change what visitors get.
-pub(super) fn may_affect_hosts(member: &MemberId) -> bool {
-    kinds::kind(member.kind).is_none_or(|kind| is_read(kind) || kind.secret.is_some())
+pub(super) fn may_affect_hosts(member: &MemberId, overlay: &Overlay) -> bool {
+    is_traced(member, overlay) || kinds::kind(member.kind).is_some_and(|kind| kind.secret.is_some())
+}
+
+/// Whether a trace reads a member. Those without a kind belong to routing.
+pub(super) fn is_traced(member: &MemberId, overlay: &Overlay) -> bool {
+    match kinds::kind(member.kind) {
+        None => true,
+        // A zone's settings matter only to customers' hosts, through its fallback origin.
+        Some(kind) if kind.name == SETTINGS_KIND => {
+            overlay.world.objects.iter().any(|(kind, _)| kind.name == CUSTOM_HOSTNAME_KIND)
+        }
+        Some(kind) => is_read(kind),
+    }
 }
 
 /// The gap for the first manifest on the way of a host that has an unrendered variable.

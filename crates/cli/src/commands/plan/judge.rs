@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, SETTINGS_KIND};
 use operator::preview::{Baseline, Ended, Extent, Visitors};
 use plan::MemberId;
 
@@ -107,8 +106,9 @@ impl Planner<'_> {
         let planned = findings.objects.iter().map(|object| &object.member);
         let members = planned.chain(run.found.objects.keys()).chain(run.overlay.named.keys());
         // The result for an edited resource is the manifests' doing, so its former state matters only to hosts.
-        let is_needed =
-            |member: &&MemberId| !run.overlay.edited.contains(member) || may_affect_hosts(member, run);
+        let is_needed = |member: &&MemberId| {
+            !run.overlay.edited.contains(member) || gaps::may_affect_hosts(member, &run.overlay)
+        };
         let members = members.filter(is_needed).cloned().collect();
         let (mut found, ended, cluster) = self.baseline(run, members, question.validates_rules).await?;
         if let (Some(served), Some(routes), Some(laid)) =
@@ -160,13 +160,9 @@ impl Planner<'_> {
 /// Whether the manifests edit something on the way of a host, or cause a write to it.
 fn touches_hosts(findings: &Findings, run: &DryRun) -> bool {
     let caused = findings.objects.iter().filter(|object| !object.is_anyway && !object.actions.is_empty());
-    caused.map(|object| &object.member).chain(&run.overlay.edited).any(|member| may_affect_hosts(member, run))
+    caused
+        .map(|object| &object.member)
+        .chain(&run.overlay.edited)
+        .any(|member| gaps::may_affect_hosts(member, &run.overlay))
         || run.laid.as_ref().is_some_and(PlannedRoutes::has_changes)
-}
-
-/// A zone's settings matter only to customers' hosts, through its fallback origin.
-fn may_affect_hosts(member: &MemberId, run: &DryRun) -> bool {
-    let has_customers =
-        || run.overlay.world.objects.iter().any(|(kind, _)| kind.name == CUSTOM_HOSTNAME_KIND);
-    gaps::may_affect_hosts(member) || member.kind == SETTINGS_KIND && has_customers()
 }

@@ -106,7 +106,9 @@ pub(super) fn covering(config: &Config, overlay: &mut Overlay) -> Box<Config> {
         .filter(|it| !config.scope.has_namespace(&it.namespace));
     let mut edited_routes = overlay.traffic.iter().flat_map(|laid| &laid.edited);
     let is_host_edited = edited_routes.any(|route| !config.scope.has_namespace(&route.namespace))
-        || resources.clone().any(|member| overlay.edited.contains(&member) && may_affect_hosts(&member));
+        || resources
+            .clone()
+            .any(|member| overlay.edited.contains(&member) && may_affect_hosts(&member, overlay));
     let outside =
         Vec::from_iter(resources.chain(routes.map(plan::RouteKey::member)).map(|id| id.to_string()));
     if !outside.is_empty() {

@@ -6,10 +6,11 @@ use std::fmt::Write as _;
 use operator::preview::{Preview, Visitors};
 use plan::model::{MemberId, Request, listed};
 use plan::predict::shown;
-use plan::trace::{Effect, Question, Unjudged, VisitorChange, VisitorsView, is_read};
+use plan::trace::{Effect, Question, Unjudged, VisitorChange, VisitorsView};
 use serde_json::{Value, json};
 
 use super::finding::Findings;
+use super::gaps::is_traced;
 use super::overlay::Overlay;
 use super::people;
 use crate::output::{Style, Tone, harmless};
@@ -29,8 +30,7 @@ const FIRST_EFFECTS: [Effect; 4] = [Effect::Down, Effect::Public, Effect::Admits
 pub(super) fn is_affected(preview: &Preview, overlay: &Overlay, laid: Option<&PlannedRoutes>) -> bool {
     let writes = preview.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
     let written = writes.flat_map(|act| &act.parts).map(|part| &part.member);
-    // The members without a kind are those of routing.
-    written.chain(&overlay.edited).any(|member| kinds::kind(member.kind).is_none_or(is_read))
+    written.chain(&overlay.edited).any(|member| is_traced(member, overlay))
         || laid.is_some_and(PlannedRoutes::has_changes)
 }
 

@@ -24,6 +24,7 @@ pub(super) type ServiceName<'o> = (&'o str, &'o str);
 pub(super) struct Classes<'o> {
     classes: Vec<&'o Value>,
     ingresses: Vec<&'o Value>,
+    custom_hostnames: Vec<&'o Value>,
     /// What has happened until that time.
     history: Option<(&'o History, Timestamp)>,
 }
@@ -111,11 +112,13 @@ fn is_own(class: &Value) -> bool {
 impl<'o> Classes<'o> {
     /// Takes the IngressClasses and Ingresses among these objects.
     pub(super) fn of(objects: impl IntoIterator<Item = &'o Value>) -> Self {
-        let mut found = Self { classes: Vec::new(), ingresses: Vec::new(), history: None };
+        let mut found =
+            Self { classes: Vec::new(), ingresses: Vec::new(), custom_hostnames: Vec::new(), history: None };
         for object in objects {
             match text(object, "/kind") {
                 "IngressClass" => found.classes.push(object),
                 "Ingress" => found.ingresses.push(object),
+                "CustomHostname" => found.custom_hostnames.push(object),
                 _ => {}
             }
         }
@@ -193,11 +196,16 @@ impl<'o> Classes<'o> {
     pub(super) fn may_publish(&self, ingress: &Value, host: &str) -> bool {
         let Some(class) = self.class(class_name(ingress)) else { return true };
         let homes = self.homes(class, host);
+        let holds = |hostname: &&Value| {
+            text(hostname, "/spec/hostname") == host && namespace(hostname) == namespace(ingress)
+        };
         let shares = |other: &&Value| {
             let mut allowed = annotation(other, ALLOWED_NAMESPACES).split(',').map(str::trim);
             homes.contains(namespace(other)) && allowed.any(|name| name == "*" || name == namespace(ingress))
         };
-        homes.contains(namespace(ingress)) || self.on_host(class, host).iter().any(shares)
+        homes.contains(namespace(ingress))
+            || self.custom_hostnames.iter().any(holds)
+            || self.on_host(class, host).iter().any(shares)
     }
 
     /// Whether the manual leaves no doubt that kflare publishes an Ingress at a host, if the controller's Service exists.

@@ -159,8 +159,9 @@ fn objects_at<'f>(facts: &'f History, kind: &'f str, at: Timestamp) -> impl Iter
 }
 
 fn classes_at(facts: &History, at: Timestamp) -> Classes<'_> {
-    Classes::of(["IngressClass", "Ingress"].into_iter().flat_map(|kind| objects_at(facts, kind, at)))
-        .with_history(facts, at)
+    let hostnames = facts.lives.values().filter(|life| life.kind == "CustomHostname");
+    let routing = ["IngressClass", "Ingress"].into_iter().flat_map(|kind| objects_at(facts, kind, at));
+    Classes::of(routing.chain(hostnames.filter_map(|life| life.at(at)))).with_history(facts, at)
 }
 
 /// The Service of a rule, in the form in which kflare writes it.

@@ -137,10 +137,16 @@ impl<'e> Edit<'e> {
     /// Whether a host loses its CustomHostname, but neither its object in Cloudflare nor a rule.
     fn keeps_custom_hostname(self, host: &str) -> bool {
         let rules = |moment: Moment<'_>| moment.facts.hosts.get(host).map_or(0, |named| named.rules.len());
-        self.before.facts.customer(host).is_some_and(|customer| !self.written.contains(&customer.id))
-            && self.after.facts.customer(host).is_none()
-            && !self.after.facts.hosts.get(host).is_some_and(|named| named.asks_for_record())
+        self.lost_custom_hostname(host).is_some_and(|id| !self.written.contains(id))
             && rules(self.before) == rules(self.after)
+    }
+
+    /// Returns the CustomHostname that a host loses, unless a record in one of our zones takes its place.
+    fn lost_custom_hostname(self, host: &str) -> Option<&'e MemberId> {
+        let Moment { facts, live } = self.after;
+        let customer = self.before.facts.customer(host).filter(|_| facts.customer(host).is_none())?;
+        let asks_for_record = facts.hosts.get(host).is_some_and(|named| named.asks_for_record());
+        (!asks_for_record || live.lacks_zone(host)).then_some(&customer.id)
     }
 
     /// Returns the host at which the route or the site of a request had a login.
@@ -192,7 +198,10 @@ impl<'e> Edit<'e> {
             {
                 Some(format!("{} goes, but its record stays", domain.link.name))
             }
-            (None, _) => None,
+            (None, _) => {
+                let lost = self.lost_custom_hostname(host).filter(|_| after.lists(host));
+                lost.map(|id| format!("{id} goes, but a route still asks for the host"))
+            }
         };
         let is_dropped = before.lists(host) && !after.lists(host);
         let has_route =

@@ -34,7 +34,7 @@ fn hostname(policy: &str) -> String {
 }
 
 fn ingress(annotations: &str) -> String {
-    super::visitors::ingress("cloudflare-tunnel", "web", annotations).replace(super::visitors::HOST, HOST)
+    visitors::ingress("cloudflare-tunnel", "web", annotations).replace(visitors::HOST, HOST)
 }
 
 fn server() -> String {
@@ -99,7 +99,8 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
         # retained: [Down]
         ! shop.customer.net goes down
               Cloudflare shows no zone for it; restore the zone, or add it to the token
-    "#]].assert_eq(&out);
+    "#]]
+    .assert_eq(&out);
 }
 
 #[test]
