@@ -89,9 +89,7 @@ pub(crate) fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> Next
         }
         (Retry::None, _) => NextCheck::Resync,
         // The answer to a write does not yet say what Cloudflare waits for.
-        (Retry::Activation, _) if !was_waiting(&member.object, hold.reason) => {
-            NextCheck::After(limits::CATCH_UP_DELAY, Class::Retry)
-        }
+        (Retry::Activation, _) if !was_waiting(&member.object, hold.reason) => NextCheck::Now(member.class),
         (Retry::Activation, _) => NextCheck::Pending(limits::POLL_INTERVAL_MAX),
         (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
         (Retry::Wait, None) => NextCheck::Wait,

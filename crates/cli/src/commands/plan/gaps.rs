@@ -28,7 +28,7 @@ pub(super) fn is_traced(member: &MemberId, overlay: &Overlay) -> bool {
         None => true,
         // A zone's settings matter only to customers' hosts, through its fallback origin.
         Some(kind) if kind.name == SETTINGS_KIND => {
-            overlay.world.objects.iter().any(|(kind, _)| kind.name == CUSTOM_HOSTNAME_KIND)
+            overlay.before.keys().any(|member| member.kind == CUSTOM_HOSTNAME_KIND)
         }
         Some(kind) => is_read(kind),
     }

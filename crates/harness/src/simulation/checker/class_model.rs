@@ -217,7 +217,11 @@ impl<'o> Classes<'o> {
                 && namespace(other) != namespace(ingress)
                 && rule_hosts(other).any(|named| named == host)
         });
+        let is_held_elsewhere = self.custom_hostnames.iter().any(|hostname| {
+            text(hostname, "/spec/hostname") == host && namespace(hostname) != namespace(ingress)
+        });
         asks(ingress)
+            && !is_held_elsewhere
             && self.through(class).is_some()
             && self.homes(class, host).into_iter().eq([namespace(ingress)])
             && origin(class).is_some_and(|service| self.listing(service, host).is_none())

@@ -22,7 +22,8 @@ pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
     if !class_model::had_controller(facts) {
         return Vec::new();
     }
-    let objects = ["IngressClass", "Ingress"].map(|kind| world.kubernetes.list(kind)).concat();
+    let objects =
+        ["IngressClass", "Ingress", "CustomHostname"].map(|kind| world.kubernetes.list(kind)).concat();
     let classes = Classes::of(&objects).with_history(facts, world.clock.now());
     let mut broken = leftovers(world, facts, &classes);
     for ingress in classes.ingresses().filter(|ingress| !classes.is_kflares(ingress)) {

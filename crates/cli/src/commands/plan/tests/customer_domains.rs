@@ -95,10 +95,9 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
         # an origin past the tunnel: []
         # deleted: [Down]
         ! shop.customer.net goes down
-              Cloudflare shows no zone for it; restore the zone, or add it to the token
-        # retained: [Down]
-        ! shop.customer.net goes down
-              Cloudflare shows no zone for it; restore the zone, or add it to the token
+              CustomHostname default/shop goes, but a route still asks for the host
+        # retained: []
+          shop.customer.net stays published without a manifest
     "#]]
     .assert_eq(&out);
 }

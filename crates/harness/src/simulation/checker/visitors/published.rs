@@ -19,7 +19,8 @@ pub(super) fn requests(cluster: &World, ingresses: &[Rc<Value>]) -> Vec<(String,
         return Vec::new();
     }
     let facts = History::of(cluster);
-    let classes = Classes::of(all.iter().chain(ingresses.iter().map(Rc::as_ref)))
+    let hostnames = cluster.kubernetes.list("CustomHostname");
+    let classes = Classes::of(all.iter().chain(&hostnames).chain(ingresses.iter().map(Rc::as_ref)))
         .with_history(&facts, cluster.clock.now());
     let mut requests = Vec::new();
     for ingress in ingresses.iter().filter(|ingress| class_model::asks(ingress)) {
