@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
+use kinds::hooks::custom_hostname::is_active;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::text;
 use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, PUBLISHER_KIND, RECORD_KIND, TUNNEL_KIND};
@@ -52,6 +53,11 @@ pub fn held_host(kind: &'static Kind, resource: &Resource) -> Option<(String, Ho
     let is_observed = policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY));
     let has_object = match rank {
         Rank::Balancer => resource.status["cloudflareMetadata"]["enabled"] == true,
+        // Any namespace can create a pending one for any host.
+        _ if kind.name == CUSTOM_HOSTNAME_KIND => {
+            is_active(text(&resource.status["cloudflareMetadata"], "hostnameStatus"))
+                && has_managed(kind, resource)
+        }
         _ => resource.status_str(kind.identity.status).is_some() && has_managed(kind, resource),
     };
     if !has_object || resource.is_deleting() {

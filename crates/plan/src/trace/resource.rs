@@ -58,7 +58,7 @@ pub(super) enum Details {
     /// A custom domain or a Worker route.
     Attachment(Box<Attachment>),
     CustomHostname(Box<CustomHostname>),
-    /// The settings of a Zone that name its fallback origin.
+    /// The settings of a Zone that name its fallback origin. An empty one removes it.
     FallbackOrigin {
         zone: Key,
         origin: String,
@@ -326,7 +326,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         SETTINGS_KIND if resource.has_reason(kind.identity.conflict) => return None,
         SETTINGS_KIND => Details::FallbackOrigin {
             zone: target(kind, resource, zone_kind())?,
-            origin: resource.spec_str("/fallbackOrigin").filter(|origin| !origin.is_empty())?.to_owned(),
+            origin: spec["fallbackOrigin"].as_str()?.to_owned(),
         },
         name if name == zone_kind() => Details::Zone {
             name: canonical(as_text(&spec["name"])).into(),

@@ -22,11 +22,11 @@
 
 # What is down now, and pages if it stays down. A host is left out only on evidence that it has never worked, so a missing
 # gauge hides no outage. A tunnel can have thousands of hosts, so they share one series. KflareConnectorUnavailable reports
-# a tunnel without a cloudflared Pod.
+# a tunnel without a cloudflared Pod. A pending validation waits for a customer, and an earlier certificate stays in use.
 - record: kflare:outage
   expr: >-
     (max by (host, kind, object_namespace, object_name, reason)
-    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
+    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|PendingValidation|TunnelDown"}) > 0
     unless on (host) (kflare_host_up{RELEASE,host!=""} unless on (host) kflare:host_worked{RELEASE}))
     or label_replace(max by (tunnel) (kflare_tunnel_down{RELEASE}) > 0, "reason", "TunnelDown", "", "")
 
@@ -66,7 +66,7 @@
 - alert: KflareHostNeverWorked
   expr: >-
     max by (host, kind, object_namespace, object_name, reason)
-    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
+    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|PendingValidation|TunnelDown"}) > 0
     and on (host) (kflare_host_up{RELEASE,host!=""} unless on (host) kflare:host_worked{RELEASE})
     or (max by (host, kind, object_namespace, object_name, reason) (last_over_time(kflare_host_down{RELEASE}[5m]))
     and on (host, kind, object_namespace, object_name, reason) ALERTS{RELEASE,alertname="KflareHostNeverWorked"}

@@ -5,22 +5,26 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use jiff::Timestamp;
+use kinds::hooks::custom_hostname::is_active;
 use kinds::json::text;
 use kinds::names::routing::CUSTOM_HOSTNAME_KIND;
 use kinds::names::{LOGIN, MANAGEMENT_POLICY};
 use kinds::{Key, Reason, Resource};
 
 use super::Index;
-use super::new_paths::shares;
+use super::new_paths::{keep_live_paths, shares};
 use super::view::{Routed, RoutingView};
 use super::wakes::{may_name, texts_of_host};
+use crate::RouteKey;
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::{covers, is_wildcard};
 use crate::model::finding::{Finding, Impact, Scope};
 use crate::model::policy::forbids_writes;
 use crate::routing::model::login_paths::Says;
 use crate::routing::model::{HostOwnership, Notice, OptOut, Resources, RouteState, Severity, Wakes, warning};
+use crate::routing::source::RouteSource;
 use crate::routing::tunnel::host_ownership::routes_of;
+use crate::routing::tunnel::live_paths::LivePath;
 
 /// What routing reads of a CustomHostname. The order of the fields is the order of precedence.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,10 +32,13 @@ struct Claim {
     /// Any namespace can create a resource for any host, so one without an object holds nothing.
     lacks_object: bool,
     is_observed: bool,
+    /// Until it is active, nobody has proved control of the host.
+    is_unproven: bool,
     created: Timestamp,
     key: Key,
     allowed: AllowedNamespaces,
-    /// Whether this process has seen its hostname pending. No visitor can then depend on the rule of an earlier route.
+    /// Whether this process has seen its hostname pending, until it is active and no route is refused for it. No visitor can then
+    /// depend on the rule of an earlier route.
     was_pending: bool,
 }
 
@@ -41,6 +48,7 @@ impl Claim {
         Self {
             lacks_object: resource.status_str("/cloudflareMetadata/customHostnameID").is_none(),
             is_observed: forbids_writes(resource.annotation(MANAGEMENT_POLICY)),
+            is_unproven: !status.is_some_and(is_active),
             created: resource.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
             key: resource.key(),
             allowed: AllowedNamespaces::of(resource).unwrap_or_default(),
@@ -49,6 +57,16 @@ impl Claim {
                 && status.is_none_or(|status| status == "pending"),
         }
     }
+}
+
+/// A route's host that the CustomHostname of another namespace holds.
+struct Objection<'c> {
+    /// The position of the route in the view.
+    position: usize,
+    host: String,
+    holder: &'c Claim,
+    /// False while only the list of zones is missing. Until then, the route gains no rule and loses none.
+    is_sure: bool,
 }
 
 /// The CustomHostnames of the cluster.
@@ -85,11 +103,11 @@ impl CustomHostnames {
         if before == now { Vec::new() } else { before.into_iter().chain(now).map(|(host, _)| host).collect() }
     }
 
-    /// The claims to a host, the holder first. A wildcard covers one level of names, and yields to a hostname that exists.
+    /// The claims to a host, the holder first. A wildcard covers one level of names, and yields to a hostname that is as far along.
     fn of(&self, host: &str) -> &[Claim] {
         let wildcard = host.split_once('.').and_then(|(_, domain)| self.by_host.get(&format!("*.{domain}")));
         let named = self.by_host.get(host).into_iter().chain(wildcard);
-        named.min_by_key(|claims| claims[0].lacks_object).map_or(&[], Vec::as_slice)
+        named.min_by_key(|claims| (claims[0].lacks_object, claims[0].is_unproven)).map_or(&[], Vec::as_slice)
     }
 
     /// The claims that decide about a route's host, by their own host. A wildcard gets the requests of the hostnames below it.
@@ -155,17 +173,16 @@ impl Index {
         }
         for routed in &mut view.exposed {
             let is_customers = |host: &&String| {
-                let (claims, is_in_own_zone) =
-                    (self.watched.custom_hostnames.of(host), self.is_in_own_zone(routed, host));
+                let claims = self.watched.custom_hostnames.of(host);
+                let Some(first) = claims.first() else { return false };
                 let namespace = &routed.exposed.claimant(host).key.namespace;
+                if claims.iter().any(|claim| claim.key.namespace == *namespace) {
+                    return true;
+                }
                 // Another namespace must not be able to take the record or the login from an ordinary host.
-                match claims.first() {
-                    None => false,
-                    Some(_) if claims.iter().any(|claim| claim.key.namespace == *namespace) => true,
-                    Some(first) if first.lacks_object => {
-                        is_in_own_zone == Some(false) && permits(claims, namespace)
-                    }
-                    Some(_) => is_in_own_zone != Some(true) || permits(claims, namespace),
+                match self.is_in_own_zone(routed, host) {
+                    Some(false) => !first.lacks_object || permits(claims, namespace),
+                    Some(true) | None => !first.is_unproven && permits(claims, namespace),
                 }
             };
             for host in Vec::from_iter(routed.exposed.hosts.iter().flatten().filter(is_customers).cloned()) {
@@ -180,41 +197,63 @@ impl Index {
         if all.by_host.is_empty() || ownership == HostOwnership::Shared {
             return;
         }
-        let of_routes = shares(view);
-        for routed in view.exposed.iter_mut().filter(|routed| routed.exposed.standing != RouteState::Going) {
-            let mut objections = Vec::new();
+        let (of_routes, mut objections) = (shares(view), Vec::new());
+        let routes = view.exposed.iter().enumerate();
+        for (position, routed) in routes.filter(|(_, routed)| routed.exposed.standing != RouteState::Going) {
             for host in routed.exposed.named_hosts() {
                 let namespace = &routed.exposed.claimant(host).key.namespace;
                 for (name, claims) in
                     all.concerning(host).into_iter().filter(|(_, claims)| !claims[0].lacks_object)
                 {
-                    if name == host {
-                        view.customer_hosts.insert(host.to_owned());
-                    } else if self.is_in_own_zone(routed, host) != Some(false) {
-                        break;
-                    }
+                    // In our own zones, a claim holds only its own host, and only once it is proven.
+                    let is_sure = if name == host && !claims[0].is_unproven {
+                        true
+                    } else {
+                        match self.is_in_own_zone(routed, host) {
+                            Some(true) => break,
+                            Some(false) => true,
+                            None => false,
+                        }
+                    };
                     let share = of_routes.get(&(name.to_owned(), claims[0].key.namespace.to_string()));
                     if !permits(claims, namespace) && !share.is_some_and(|list| list.includes(namespace)) {
-                        objections.push((host.to_owned(), &claims[0]));
+                        objections.push(Objection {
+                            position,
+                            host: host.to_owned(),
+                            holder: &claims[0],
+                            is_sure,
+                        });
                         break;
+                    }
+                    if is_sure && name == host {
+                        view.customer_hosts.entry(host.to_owned()).or_default().insert(namespace.to_string());
                     }
                 }
             }
-            for (host, holder) in objections {
-                view.customer_hosts.insert(host.clone());
-                view.has_unshared_customer_host = true;
-                self.object_to(routed, &host, holder);
+        }
+        if objections.is_empty() {
+            return;
+        }
+        let hosts = BTreeSet::from_iter(objections.iter().map(|objection| objection.host.as_str()));
+        let live = self.live_paths(|host| hosts.contains(host));
+        for objection in &objections {
+            if objection.is_sure {
+                view.customer_hosts.entry(objection.host.clone()).or_default();
             }
+            view.objecting_hostnames.insert(objection.holder.key.clone());
+            self.object_to(&mut view.exposed[objection.position], objection, &live);
         }
     }
 
-    /// Refuses a host to a route, unless visitors may already depend on its rules.
-    fn object_to(&self, routed: &mut Routed, host: &str, holder: &Claim) {
+    /// Refuses a host to a route, except for the rules on which visitors may already depend.
+    fn object_to(&self, routed: &mut Routed, objection: &Objection<'_>, live: &BTreeSet<LivePath>) {
+        let (Objection { host, holder, is_sure, .. }, ownership) =
+            (objection, self.settings.config.host_ownership);
         let namespace = routed.exposed.claimant(host).key.namespace.clone();
         let mut served = self.memory.served.values().filter_map(|tunnel| tunnel.rules.served_hosts.as_ref());
-        let has_rules = served
-            .any(|served| routes_of(served, host).any(|(_, route)| route.namespace == namespace))
-            || self.is_live_without_rules(routed) != Some(false);
+        let are_rules_known = self.is_live_without_rules(routed) == Some(false);
+        let has_rules = !are_rules_known
+            || served.any(|served| routes_of(served, host).any(|(_, route)| route.namespace == namespace));
         // Otherwise a namespace could name a host ahead of time, and get the customer's requests once they arrive.
         let has_no_visitors = holder.was_pending && self.is_in_own_zone(routed, host) == Some(false);
         let cause = format!(
@@ -227,10 +266,17 @@ impl Index {
             let text = format!("host {host:?} is not served because {cause}");
             let notice =
                 Notice::of_source(Severity::Blocking, Reason::HostNotAllowed, Scope::host(host), text);
-            route.deny_hosts(|name, _| (name == host).then(|| notice.clone()));
-        } else if route.standing == RouteState::Served
-            && self.settings.config.host_ownership == HostOwnership::Routes
-        {
+            return route.deny_hosts(|name, _| (name == host).then(|| notice.clone()));
+        }
+        if ownership != HostOwnership::Routes {
+            return;
+        }
+        let needs_share = RouteSource::of(route.route.key.kind).is_some_and(|source| source.needs_share);
+        if are_rules_known && needs_share && !is_wildcard(host) {
+            let Key { namespace, name } = holder.key.clone();
+            keep_live_paths(route, host, &RouteKey { namespace, name, kind: CUSTOM_HOSTNAME_KIND }, live);
+        }
+        if *is_sure && route.standing == RouteState::Served && route.named_hosts().any(|name| name == host) {
             let text = format!(
                 "host {host:?} keeps its rules, but would be refused if it were new, because {cause}"
             );
@@ -242,6 +288,20 @@ impl Index {
                 text,
                 Box::new(finding),
             ));
+        }
+    }
+
+    /// Notes that the routes in a view may have visitors from now on, at each active hostname that refuses none of them.
+    pub(crate) fn expect_customers(&mut self, view: &RoutingView) {
+        for claim in self.watched.custom_hostnames.by_host.values_mut().flatten() {
+            claim.was_pending &= claim.is_unproven || view.objecting_hostnames.contains(&claim.key);
+        }
+    }
+
+    /// Queues the rules if they may depend on the list of zones, which says whether a host can only be a customer's.
+    pub(crate) fn wake_customer_rules(&self, wakes: &mut Wakes) {
+        if !self.watched.custom_hostnames.by_host.is_empty() {
+            self.wake_rules(wakes);
         }
     }
 

@@ -65,7 +65,11 @@ impl Index {
         let served: Vec<_> =
             self.memory.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
         let others = self.other_holders();
-        let (objections, permitted) = self.objections(view, &served, &others);
+        let (objections, mut permitted) = self.objections(view, &served, &others);
+        // A pending CustomHostname is not among the holders yet.
+        for (host, namespaces) in view.customer_hosts.iter().filter(|(_, namespaces)| namespaces.len() > 1) {
+            permitted.extend(namespaces.iter().map(|namespace| (host.clone(), namespace.clone())));
+        }
         for objection in objections.iter().filter(|objection| objection.is_live == Some(false)) {
             refuse(Arc::make_mut(&mut view.exposed[objection.position].exposed), objection);
         }

@@ -27,7 +27,7 @@ impl Index {
     pub(crate) fn needs_served_hosts(&self, view: &RoutingView) -> bool {
         match self.settings.config.host_ownership {
             HostOwnership::Shared => false,
-            HostOwnership::Routes => !view.shared_hosts.is_empty() || view.has_unshared_customer_host,
+            HostOwnership::Routes => !view.shared_hosts.is_empty() || !view.objecting_hostnames.is_empty(),
             HostOwnership::Namespace => true,
         }
     }
@@ -35,11 +35,11 @@ impl Index {
     /// Removes from each Ingress the new paths on hosts that other namespaces hold and do not share.
     pub(super) fn refuse_new_paths(&self, view: &mut RoutingView) {
         let mut holders = self.find_exact_holders(view);
-        holders.retain(|host, _| !view.customer_hosts.contains(host));
+        holders.retain(|host, _| !view.customer_hosts.contains_key(host));
         if holders.is_empty() {
             return;
         }
-        let (shares, live) = (shares(view), self.live_paths(&holders));
+        let (shares, live) = (shares(view), self.live_paths(|host| holders.contains_key(host)));
         for position in 0..view.exposed.len() {
             let routed = &view.exposed[position];
             let guest = routed.exposed.route.key.clone();
@@ -128,13 +128,13 @@ impl Index {
         lingering.iter().filter(has_moved).map(|route| route.route.key.clone()).collect()
     }
 
-    /// The paths that any tunnel serves on the hosts that have these holders.
-    fn live_paths(&self, holders: &BTreeMap<String, RouteKey>) -> BTreeSet<LivePath> {
+    /// The paths that any tunnel serves on some hosts.
+    pub(super) fn live_paths(&self, is_wanted: impl Fn(&str) -> bool) -> BTreeSet<LivePath> {
         let mut live = BTreeSet::new();
         for rules in self.memory.served.values().map(|tunnel| &tunnel.rules) {
-            live.extend(rules.first_paths.iter().filter(|path| holders.contains_key(&path.host)).cloned());
+            live.extend(rules.first_paths.iter().filter(|path| is_wanted(&path.host)).cloned());
             for rule in rules.synced.iter().flatten() {
-                if rule.host.as_ref().is_some_and(|host| holders.contains_key(host)) {
+                if rule.host.as_deref().is_some_and(&is_wanted) {
                     live.extend(live_paths::of_rule(rule, &self.settings.config.cluster_domain));
                 }
             }
@@ -176,7 +176,7 @@ pub(super) fn shares(view: &RoutingView) -> Shares {
 }
 
 /// Leaves a route with those of its paths on a host that are `live` for its namespace, and warns of the others.
-fn keep_live_paths(route: &mut Exposed, host: &str, holder: &RouteKey, live: &BTreeSet<LivePath>) {
+pub(super) fn keep_live_paths(route: &mut Exposed, host: &str, holder: &RouteKey, live: &BTreeSet<LivePath>) {
     let namespace = route.route.key.namespace.to_string();
     let is_here = |path: &&Exposure| path.host.as_deref() == Some(host);
     let is_live =

@@ -78,10 +78,10 @@ pub struct RoutingView {
     pub(super) grants: BTreeMap<RouteKey, AllowedNamespaces>,
     /// The hosts that routes of several namespaces name, or have named.
     pub(crate) shared_hosts: SharedHosts,
-    /// The hosts about which a CustomHostname decides, in place of the routes that name them.
-    pub(crate) customer_hosts: BTreeSet<String>,
-    /// Whether a route names such a host although another namespace holds it, so that the live rules decide.
-    pub(super) has_unshared_customer_host: bool,
+    /// The hosts about which a CustomHostname decides, in place of the routes that name them, each with the namespaces that it permits.
+    pub(crate) customer_hosts: BTreeMap<String, BTreeSet<String>>,
+    /// The CustomHostnames whose host a route names without a share, so that the live rules decide.
+    pub(super) objecting_hostnames: BTreeSet<Key>,
     /// The Ingresses that have paths on another namespace's host without a share.
     pub(crate) unshared: Vec<Unshared>,
     /// The hosts that another namespace holds against their routes, each with the cause. They get no new record.

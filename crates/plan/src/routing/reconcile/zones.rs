@@ -97,6 +97,7 @@ impl Unit for Zones {
             gone.iter().for_each(|old| drop(index.memory_mut().records.remove(&old.zone.id)));
             index.compare_desired(&view, wakes);
             index.wake_handed_over(wakes);
+            index.wake_customer_rules(wakes);
             // Another plan may have room for more records.
             if index.memory().records.values().any(|last| last.full.is_some()) {
                 index.wake_records(account, wakes);

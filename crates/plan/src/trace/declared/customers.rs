@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use kinds::Reason;
+
 use super::directory::Resources;
 use crate::trace::customer::Customer;
 use crate::trace::facts::{Facts, push};
 use crate::trace::resource::Details;
+use crate::trace::result::Health;
 
 /// Also counts each origin as an alias, which needs no rule of its own.
 pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
@@ -13,15 +16,21 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
     for resource in all.iter() {
         if let Details::FallbackOrigin { zone, origin } = &resource.details {
             fallbacks.insert(zone, origin);
-            facts.aliases.insert(origin.clone());
+            facts.aliases.extend((!origin.is_empty()).then(|| origin.clone()));
         }
     }
     for resource in all.iter() {
         let Details::CustomHostname(hostname) = &resource.details else { continue };
         let mut hostname = (**hostname).clone();
-        hostname.origin = hostname.origin.or_else(|| fallbacks.get(&hostname.zone).copied().cloned());
-        facts.aliases.extend(hostname.origin.clone());
-        let health = hostname.validation.take().unwrap_or_else(|| all.health(resource));
+        let mut health = hostname.validation.take().unwrap_or_else(|| all.health(resource));
+        match fallbacks.get(&hostname.zone).filter(|_| hostname.origin.is_none()) {
+            Some(origin) if origin.is_empty() => {
+                let why = "its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings";
+                health = Health::down(Reason::HostNotServed, why);
+            }
+            Some(origin) => hostname.origin = Some((*origin).clone()),
+            None => facts.aliases.extend(hostname.origin.clone()),
+        }
         let named = facts.host_mut(&hostname.host);
         push(&mut named.customers, Customer { id: resource.id.clone(), health, hostname });
     }

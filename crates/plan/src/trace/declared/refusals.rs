@@ -24,8 +24,9 @@ pub(super) fn apply(view: &mut RoutingView, reports: &[(MemberId, Vec<Event>, bo
             else {
                 continue;
             };
-            let is_contested =
-                |host: &&String| view.shared_hosts.contains_key(*host) || view.customer_hosts.contains(*host);
+            let is_contested = |host: &&String| {
+                view.shared_hosts.contains_key(*host) || view.customer_hosts.contains_key(*host)
+            };
             let Some(host) = finding.scope.named().iter().find(is_contested) else {
                 continue;
             };

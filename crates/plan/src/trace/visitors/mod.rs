@@ -136,9 +136,12 @@ impl<'e> Edit<'e> {
 
     /// Whether a host loses its CustomHostname, but neither its object in Cloudflare nor a rule.
     fn keeps_custom_hostname(self, host: &str) -> bool {
-        let rules = |moment: Moment<'_>| moment.facts.hosts.get(host).map_or(0, |named| named.rules.len());
+        let rules = |moment: Moment<'e>| {
+            let rules = moment.facts.hosts.get(host).into_iter().flat_map(|named| &named.rules);
+            rules.map(|rule| (&rule.tunnel, &rule.path, &rule.service, &rule.audiences))
+        };
         self.lost_custom_hostname(host).is_some_and(|id| !self.written.contains(id))
-            && rules(self.before) == rules(self.after)
+            && rules(self.before).eq(rules(self.after))
     }
 
     /// Returns the CustomHostname that a host loses, unless a record in one of our zones takes its place.

@@ -73,6 +73,8 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     judged(&mut out, "another method", &served, Ask::apply(&edit));
     judged(&mut out, "an origin without a record", &served, Ask::apply(&saas("gone")));
     judged(&mut out, "an origin past the tunnel", &(served.clone() + &server()), Ask::apply(&saas("server")));
+    let removed = saas("web").replace("web.example.com", "''");
+    judged(&mut out, "no origin", &served, Ask::apply(&removed));
     judged(&mut out, "deleted", &served, Ask::delete(&own));
     let retained = hostname("retain");
     judged(&mut out, "retained", &(saas("web") + &retained + &route), Ask::delete(&retained));

@@ -78,7 +78,7 @@ impl Index {
                     let rivals = of_host.iter().map(|(outline, _)| *outline);
                     self.contest(host, rivals.filter(|outline| class.may_serve(&outline.class)).collect())
                 });
-                let contest = if view.customer_hosts.contains(host) { None } else { contest.as_ref() };
+                let contest = if view.customer_hosts.contains_key(host) { None } else { contest.as_ref() };
                 let refusal = contest
                     .and_then(|contest| contest.refusal(host, outline))
                     .or_else(|| self.listed_host(*class, host, of_host, view));

@@ -193,6 +193,7 @@ impl Rules {
             return end(NextCheck::Forget);
         };
         let view = cx.index.store_holders(view, cx.wakes);
+        cx.index.expect_customers(&view);
         let Some(served) = cx.index.memory_mut().served.get_mut(&source) else {
             return end(NextCheck::Forget);
         };
