@@ -404,7 +404,7 @@ spec:
                     type: boolean
                 type: object
               sharedDictionary:
-                description: Offers the response to browsers as a compression dictionary.
+                description: Offers the response to browsers as a compression dictionary. Needs a paid plan.
                 properties:
                   matchPattern:
                     description: The URLs that may use the dictionary.

@@ -81,7 +81,7 @@ spec:
                 description: Check requests for abusive headers (Browser Integrity Check).
                 type: boolean
               contentConverter:
-                description: Convert HTML to Markdown for clients that ask for it.
+                description: Convert HTML to Markdown for clients that ask for it. `true` needs a paid plan.
                 type: boolean
               description:
                 description: Description of the rule, shown in the dashboard.
@@ -93,7 +93,7 @@ spec:
                 - true
                 type: boolean
               disablePayPerCrawl:
-                description: Turn off Pay Per Crawl.
+                description: Turn off Pay Per Crawl. Needs a paid plan.
                 enum:
                 - true
                 type: boolean
@@ -126,7 +126,7 @@ spec:
                 description: Stop other sites from embedding images (Hotlink Protection).
                 type: boolean
               mirage:
-                description: Optimize images for slow connections (Mirage). Deprecated by Cloudflare.
+                description: Optimize images for slow connections (Mirage). `true` needs a paid plan. Deprecated by Cloudflare.
                 type: boolean
               opportunisticEncryption:
                 description: Offer encrypted connections for HTTP URLs (Opportunistic Encryption).
@@ -163,7 +163,7 @@ spec:
                 minimum: -2147483648
                 type: integer
               redirectsForAITraining:
-                description: Redirect AI training crawlers to canonical URLs.
+                description: Redirect AI training crawlers to canonical URLs. `true` needs a paid plan.
                 type: boolean
               requestBodyBuffering:
                 description: How much of a request body is buffered before it is sent to the origin.
@@ -195,7 +195,7 @@ spec:
                 description: Hide marked content from suspicious visitors (Server-Side Excludes).
                 type: boolean
               ssl:
-                description: The encryption mode for connections to the origin.
+                description: The encryption mode for connections to the origin. `origin_pull` needs an Enterprise plan.
                 enum:
                 - "off"
                 - flexible

@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An IPList is a list of IP addresses and ranges that rule expressions can use as `$name`. Cloudflare replaces the items asynchronously and all at once. `Ready` is true when the list holds exactly the items in the spec. Without `items`, another tool can fill the list.
+        description: An IPList is a list of IP addresses and ranges that rule expressions can use as `$name`. Cloudflare replaces the items asynchronously and all at once. `Ready` is true when the list holds exactly the items in the spec. Without `items`, another tool can fill the list. An account without a paid zone can have one IP list.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

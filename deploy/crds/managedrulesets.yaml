@@ -200,7 +200,7 @@ spec:
                     - id
                     x-kubernetes-list-type: map
                   sensitivityLevel:
-                    description: The sensitivity of all rules, in rulesets that have one. `eoff` means essentially off.
+                    description: The sensitivity of all rules, in rulesets that have one. `eoff` means essentially off. A Free zone refuses it.
                     enum:
                     - default
                     - medium

@@ -54,7 +54,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A RateLimitRule is one of a zone's rate limiting rules (phase `http_ratelimit`). It counts the requests that match its expression, and applies its action to clients that exceed the limit. A Free zone can have one such rule, which must block, count by `ip.src`, and have a period and a timeout of 10 seconds.
+        description: A RateLimitRule is one of a zone's rate limiting rules (phase `http_ratelimit`). It counts the requests that match its expression, and applies its action to clients that exceed the limit. A Free zone can have one such rule, which must block, count by `ip.src`, and have a period and a timeout of 10 seconds. Its expression cannot use `ip.src`, `http.user_agent` or the query.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

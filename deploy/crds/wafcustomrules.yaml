@@ -212,7 +212,7 @@ spec:
                   minItems: 1
                   type: array
                   x-kubernetes-list-type: set
-                description: "For `skip`: single rules to skip. Each key is a ruleset's ID, and its value lists the IDs of rules in that ruleset."
+                description: "For `skip`: single rules to skip. Each key is a ruleset's ID, and its value lists the IDs of rules in that ruleset. A Free zone refuses it."
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -224,7 +224,7 @@ spec:
                 - current
                 type: string
               rulesets:
-                description: "For `skip`: IDs of the rulesets to skip. For a managed ruleset, use a ManagedRulesetException."
+                description: "For `skip`: IDs of the rulesets to skip. For a managed ruleset, use a ManagedRulesetException. A Free zone refuses it."
                 items:
                   maxLength: 32
                   pattern: ^[0-9a-f]{32}$

@@ -78,7 +78,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
             switches.stored_forms.push((product.to_owned(), pointer.to_owned(), value.to_owned()));
         }
         ("worker-size", most) => switches.worker_size_max = number_of(name, most)?,
-        ("list-quota", most) => switches.list_quota = number_of(name, most)?,
+        ("list-quota", most) => switches.list_quota = Some(number_of(name, most)?),
         ("list-operation-fails", "off") => switches.list_operation_error = None,
         ("list-operation-fails", text) => switches.list_operation_error = Some(text.to_owned()),
         ("list-operations-exclusive", "on" | "off") => switches.list_operations_exclusive = on,

@@ -142,6 +142,15 @@ impl Plan {
         }
     }
 
+    /// Cloudflare's documentation: the custom lists of an account whose best zone has this plan.
+    pub(super) const fn list_quota(self) -> usize {
+        match self {
+            Self::Free => 1,
+            Self::Pro | Self::Business => 10,
+            Self::Enterprise => 1_000,
+        }
+    }
+
     /// Page rules, which the zone object's `meta` tells (Free 3; the paid numbers are the documented ones).
     pub(super) const fn page_rules(self) -> u32 {
         match self {

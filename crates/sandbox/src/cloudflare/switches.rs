@@ -12,8 +12,6 @@ use super::plan::Plan;
 
 /// Cloudflare docs: bytes of a Worker on a paid plan.
 const WORKER_SIZE_MAX: usize = 10 * 1024 * 1024;
-/// The lists of an Enterprise account, so that only a test of the quota meets it.
-const LIST_QUOTA: usize = 1000;
 /// The Access applications of an account, unless Cloudflare has raised that limit.
 const APPLICATION_QUOTA: usize = 500;
 
@@ -243,8 +241,8 @@ pub struct Switches {
     /// Accounts have no workers.dev subdomain, as new ones do not. Setting cron triggers is then refused with 10063.
     #[serde(default)]
     pub workers_subdomain_missing: bool,
-    /// How many lists of one kind an account may have, else 10019. The Free plan allows one.
-    pub list_quota: usize,
+    /// How many lists of one kind an account may have, whatever the plans of its zones, else 10019.
+    pub list_quota: Option<usize>,
     /// How many Access applications an account may have.
     pub application_quota: usize,
     /// The next bulk operation on a list fails with this text. That operation resets the switch.
@@ -373,7 +371,7 @@ impl Default for Switches {
             worker_size_max: WORKER_SIZE_MAX,
             upload_keeps_secrets: true,
             workers_subdomain_missing: false,
-            list_quota: LIST_QUOTA,
+            list_quota: None,
             application_quota: APPLICATION_QUOTA,
             list_operation_error: None,
             list_operations_exclusive: false,

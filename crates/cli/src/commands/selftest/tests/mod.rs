@@ -310,7 +310,7 @@ fn a_changed_value_fails_the_test() {
 fn skipped_kinds_are_no_failure_but_no_success_either() {
     in_zone(async |world, _| {
         let mut switches = world.cloudflare.switches();
-        (switches.zero_trust_disabled, switches.list_quota) = (true, 0);
+        (switches.zero_trust_disabled, switches.list_quota) = (true, Some(0));
         world.cloudflare.set_switches(switches);
         let outcome =
             selftest(world, world.ways().1, "--kinds AccessApplication,IPList,CustomErrorRule,CacheRule")

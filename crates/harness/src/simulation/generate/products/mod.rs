@@ -91,6 +91,10 @@ fn add_family(
     for switch in [" cf.route-lag=10s", " cf.list-operations-exclusive=on"] {
         drawn.world.push_str(if random.chance(25) { switch } else { "" });
     }
+    if MODELS.iter().any(|model| model.kind == "IPList" && (family.includes)(model)) {
+        // Most zones here are Free, and their account could have only one list.
+        drawn.world.push_str(" cf.list-quota=1000");
+    }
     let mut events: Vec<Event> = EVENTS.iter().copied().filter(|_| random.chance(EVENT_CHANCE)).collect();
     events.push(event::edit);
     let mut products = Products { random, zones, resources: Vec::new(), lines: Vec::new() };

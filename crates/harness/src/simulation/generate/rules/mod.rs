@@ -170,13 +170,20 @@ impl Rules {
     }
 
     fn rule_spec(&mut self, phase: usize) -> Value {
-        let RuleModel { of_type, variants, .. } = RULE_MODELS[phase];
+        let RuleModel { kind, of_type, variants, .. } = RULE_MODELS[phase];
         let mut spec = variants[self.random.below(variants.len())].spec();
         spec["expression"] = match self.random.below(8) {
             0 if self.has_mistakes => UNBALANCED.into(),
             1..=3 if self.has_list => format!("ip.src in ${LIST}").into(),
             _ => self.one_of(json!(["true", "not ssl", r#"http.user_agent contains "a\"b""#])),
         };
+        let expression = spec["expression"].as_str().unwrap_or_default();
+        // A rate limit can match these fields only from the Business plan on, which no zone here has.
+        if kind == "RateLimitRule"
+            && ["ip.src", "http.user_agent"].iter().any(|field| expression.starts_with(field))
+        {
+            spec["expression"] = r#"http.request.uri.path contains "a\"b""#.into();
+        }
         spec["type"] = json!(of_type);
         spec["priority"] = self.priority();
         spec["enabled"] = self.one_of(json!([null, null, true, false]));

@@ -19,6 +19,7 @@ use super::{Context, Outcome, Product, Tables, one_of, route, rulesets};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::objects::CloudObject;
+use crate::cloudflare::plan::Plan;
 use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::{World, digest_of, stamp};
 use crate::cloudflare::token::PermissionGroup;
@@ -192,7 +193,7 @@ fn new_list(world: &mut World, context: &Context<'_>, body: &Value) -> Result<Li
     if others().any(|other| other.name == name) {
         return Err(ListError::Exists);
     }
-    if others().filter(|other| other.kind == kind).count() >= world.switches.list_quota {
+    if others().filter(|other| other.kind == kind).count() >= quota(world, context.scope, kind) {
         return Err(ListError::TooManyLists);
     }
     Ok(List {
@@ -262,4 +263,16 @@ fn set(world: &mut World, context: &Context<'_>, object: &CloudObject) -> Outcom
     let list = find(world, context, &object.id)?.updated(context.now, &object.json)?;
     table::store(world, context, list.edited(context.now, &object.json)?);
     Ok(())
+}
+
+/// How many lists of this kind an account may have.
+fn quota(world: &World, account: &str, kind: &str) -> usize {
+    // Bulk redirects have quotas of their own, which are not simulated.
+    let plan = if kind == "redirect" || world.accounts[account].is_enterprise() {
+        Plan::Enterprise
+    } else {
+        let zones = world.zones.values().filter(|zone| zone.account_id == account);
+        zones.map(|zone| zone.plan).max().unwrap_or_default()
+    };
+    world.switches.list_quota.unwrap_or(plan.list_quota())
 }

@@ -40,7 +40,7 @@ const STATUS_CODE_TTL: Shape = Where(
 const EDGE_TTL: Shape = Object(&[
     required("mode", Word(&["respect_origin", "bypass_by_default", "override_origin"])),
     DEFAULT_TTL,
-    optional("status_code_ttl", List(&STATUS_CODE_TTL)).code(error::STATUS_CODE_TTL),
+    optional("status_code_ttl", Where(&List(&STATUS_CODE_TTL), disjoint_codes)).code(error::STATUS_CODE_TTL),
 ]);
 
 const INCLUDE: Field = optional("include", TEXTS);
@@ -103,7 +103,7 @@ pub(super) const SETTINGS: Shape = AnyOf(&[
     optional("read_timeout", Integer(100, 6000)).needs(Plan::Enterprise),
     flag("respect_strong_etags"),
     optional("serve_stale", Object(&[flag("disable_stale_while_updating")])),
-    optional("shared_dictionary", Object(&[required("match_pattern", NonEmptyText)])),
+    optional("shared_dictionary", Object(&[required("match_pattern", NonEmptyText)])).needs(Plan::Pro),
     response_only("strip_etags"),
     response_only("strip_last_modified"),
     response_only("strip_set_cookie"),
@@ -150,6 +150,16 @@ fn default_ttl(ttl: &Value) -> Result<(), &'static str> {
         true => ensure(!ttl["default"].is_null(), "the mode override_origin needs a default"),
         false => ensure(ttl["default"].is_null(), "a default is useless in this mode"),
     }
+}
+
+fn disjoint_codes(ttls: &Value) -> Result<(), &'static str> {
+    let bounds = |ttl: &Value| {
+        let bound = |name: &str| ttl["status_code"].as_u64().or(ttl["status_code_range"][name].as_u64());
+        (bound("from").unwrap_or(0), bound("to").unwrap_or(u64::MAX))
+    };
+    let mut ranges: Vec<(u64, u64)> = items(ttls).iter().map(bounds).collect();
+    ranges.sort_unstable();
+    ensure(ranges.windows(2).all(|pair| pair[0].1 < pair[1].0), "status_code ranges should not overlap")
 }
 
 fn vary_headers(headers: &Value) -> Result<(), &'static str> {

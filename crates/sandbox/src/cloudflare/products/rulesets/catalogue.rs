@@ -119,6 +119,14 @@ impl Validator<'_> {
                 format!("'{}' is not allowed for id because not entitled to execute it", ruleset.id);
             self.problems.plain(error::NOT_ENTITLED, &id_pointer, message);
         }
+        // What paid plans answer is not known.
+        if let Some(level) = parameters["overrides"].get("sensitivity_level")
+            && self.plan == Plan::Free
+        {
+            let (pointer, reason) =
+                (format!("{pointer}/overrides/sensitivity_level"), "the ruleset has no sensitivity");
+            self.problems.invalid(error::RULESET_SENSITIVITY, &pointer, level, reason);
+        }
         type Exists = fn(&Value) -> bool;
         let lists: [(&str, &str, Exists, u32, u32); 2] = [
             ("categories", "category", may_be_category, error::UNKNOWN_CATEGORY, error::CATEGORY_TWICE),

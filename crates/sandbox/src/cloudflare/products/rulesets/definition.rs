@@ -12,11 +12,16 @@ use crate::cloudflare::products::shape::{Shape, ensure, flag, optional, required
 
 /// Bytes of a ref.
 const REF_MAX: usize = 128;
+/// Characters of a description.
+const DESCRIPTION_MAX: usize = 4096;
 /// The members of a request that are not part of the definition.
 const NOT_DEFINITION: [&str; 6] = ["id", "ref", "version", "last_updated", "categories", "position"];
 
 const REF: Shape = Where(&NonEmptyText, |reference| {
     ensure(reference.as_str().is_some_and(|text| text.len() <= REF_MAX), "it is too long")
+});
+const DESCRIPTION: Shape = Where(&Text, |description| {
+    ensure(description.as_str().is_some_and(|text| text.chars().count() <= DESCRIPTION_MAX), "it is too long")
 });
 const CREDENTIAL_CHECK: Shape =
     Object(&[required("username_expression", Expression), required("password_expression", Expression)]);
@@ -31,7 +36,7 @@ const RULE: Shape = Object(&[
     optional("action_parameters", Any),
     optional("expression", Any),
     optional("ratelimit", Any),
-    optional("description", Text),
+    optional("description", DESCRIPTION).code(error::DESCRIPTION),
     flag("enabled"),
     optional("logging", Object(&[required("enabled", Bool)])),
     optional("exposed_credential_check", CREDENTIAL_CHECK).needs(Plan::Enterprise),
@@ -57,6 +62,7 @@ impl Validator<'_> {
             );
         }
         if self.target.phase == Phase::RateLimit {
+            self.ratelimit_fields(&at("expression"), &rule["expression"]);
             self.ratelimit(action, &at("ratelimit"), &rule["ratelimit"]);
         }
         let restricted = [

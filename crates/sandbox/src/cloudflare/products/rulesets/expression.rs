@@ -1,4 +1,4 @@
-//! A shallow check of rule expressions: quotes and brackets must balance. It also finds lists and regular expressions.
+//! A shallow check of rule expressions: quotes and brackets must balance. It also finds lists, fields and regular expressions.
 //!
 //! It is not a parser, so it accepts unknown fields and misplaced operators.
 
@@ -8,6 +8,8 @@ pub(super) struct Uses<'a> {
     /// The names of custom lists, without `$`. Cloudflare's managed lists are left out.
     pub(super) lists: Vec<&'a str>,
     pub(super) has_regex: bool,
+    /// The words outside strings that have a dot, such as `ip.src`. Addresses are among them.
+    pub(super) fields: Vec<&'a str>,
 }
 
 /// Returns what the expression uses, or a syntax error in the form of Cloudflare's.
@@ -39,6 +41,7 @@ pub(super) fn scan(expression: &str) -> Result<Uses<'_>, String> {
             _ if is_in_word(first) => {
                 let (word, after) = split_word(rest);
                 uses.has_regex |= matches!(word, "matches" | "regex_replace");
+                uses.fields.extend(word.contains('.').then_some(word));
                 after
             }
             _ => {
@@ -101,15 +104,17 @@ mod tests {
             r##"http.request.uri.path eq r#"a"$b("#"##,
             "ip.src in $cf.open_proxies",
         ] {
-            assert_eq!(scan(expression), Ok(Uses::default()), "{expression}");
+            let uses = scan(expression).unwrap();
+            assert!(uses.lists.is_empty() && !uses.has_regex, "{expression}");
         }
     }
 
     #[test]
-    fn lists_and_regular_expressions_are_found() {
+    fn lists_fields_and_regular_expressions_are_found() {
+        assert_eq!(scan(r#"ssl and lower(http.host) eq "ip.src""#).unwrap().fields, ["http.host"]);
         assert_eq!(scan("(ip.src in $office_1) or ip.src in $b").unwrap().lists, ["office_1", "b"]);
         for expression in [r#"a matches r"\.json$""#, r#"a ~ "b""#, r#"regex_replace(a, "b", "${1}")"#] {
-            assert_eq!(scan(expression), Ok(Uses { lists: Vec::new(), has_regex: true }), "{expression}");
+            assert_eq!(scan(expression), Ok(Uses { has_regex: true, ..Uses::default() }), "{expression}");
         }
     }
 

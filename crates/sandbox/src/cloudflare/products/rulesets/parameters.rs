@@ -77,7 +77,7 @@ const OVERRIDES: Shape = AnyOf(&[
 const EXECUTE: Shape = Object(&[
     required("id", NonEmptyText),
     optional("version", Word(&["latest"])).code(error::VERSION_NOT_LATEST),
-    optional("matched_data", Object(&[required("public_key", NonEmptyText)])),
+    optional("matched_data", Object(&[required("public_key", NonEmptyText)])).needs(Plan::Enterprise),
     optional("overrides", OVERRIDES).code(error::EMPTY_OVERRIDE),
 ]);
 
@@ -172,7 +172,7 @@ const SET_CONFIG: Shape = AnyOf(&[
     flag("bic"),
     flag("content_converter"),
     optional("disable_apps", Refused("Cloudflare Apps is discontinued")).code(error::DISABLE_APPS),
-    optional("disable_pay_per_crawl", True),
+    optional("disable_pay_per_crawl", True).needs(Plan::Pro),
     optional("disable_rum", True),
     optional("disable_zaraz", True),
     flag("email_obfuscation"),
@@ -240,16 +240,25 @@ impl Validator<'_> {
             "block" => self.custom_response(&format!("{pointer}/response"), &parameters["response"]),
             "skip" => self.skip(pointer, parameters),
             "execute" => self.deployment(pointer, parameters),
-            "set_config"
-                if parameters.get("polish").is_some_and(|it| it != "off") && self.plan < Plan::Pro =>
-            {
-                self.problems.plain(NO_CODE, &format!("{pointer}/polish"), "not entitled to use polish");
-            }
-            "set_config" if parameters["security_level"] == "off" && self.plan < Plan::Enterprise => {
-                let pointer = format!("{pointer}/security_level");
-                self.problems.plain(NO_CODE, &pointer, "not entitled to use the security_level off");
-            }
+            "set_config" => self.paid_settings(pointer, parameters),
             _ => {}
+        }
+    }
+
+    /// Every plan can turn these settings off or to their other values.
+    fn paid_settings(&mut self, pointer: &str, parameters: &Value) {
+        for (name, value) in parameters.as_object().into_iter().flatten() {
+            let plan = match name.as_str() {
+                "content_converter" | "mirage" | "redirects_for_ai_training" if *value == true => Plan::Pro,
+                "polish" if value != "off" => Plan::Pro,
+                "security_level" if value == "off" => Plan::Enterprise,
+                "ssl" if value == "origin_pull" => Plan::Enterprise,
+                _ => Plan::Free,
+            };
+            if self.plan < plan {
+                let message = format!("not entitled to use {name} with the value {value}");
+                self.problems.plain(NO_CODE, &format!("{pointer}/{name}"), message);
+            }
         }
     }
 
@@ -272,6 +281,19 @@ impl Validator<'_> {
             if count_of(parameters, &[one, other]) == 2 {
                 let reason = format!("it cannot be combined with {one}");
                 self.problems.invalid(code, &format!("{pointer}/{other}"), &parameters[other], &reason);
+            }
+        }
+        // A Free zone was seen to refuse these. A paid zone can have custom rulesets, which they may name.
+        if self.target.phase == Phase::Custom && self.plan == Plan::Free {
+            for (name, code) in [("rulesets", error::SKIP_RULESETS), ("rules", error::SKIP_RULES)] {
+                if let Some(value) = parameters.get(name) {
+                    self.problems.invalid(
+                        code,
+                        &format!("{pointer}/{name}"),
+                        value,
+                        "it cannot be used in this phase",
+                    );
+                }
             }
         }
         self.skipped_rules(pointer, parameters);

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::error;
 use super::validator::Validator;
+use super::{error, expression};
 use crate::cloudflare::envelope::NO_CODE;
 use crate::cloudflare::plan::Plan;
 use crate::cloudflare::products::shape::Shape::{Expression, Integer, List, NonEmptyText, Object, Where};
@@ -21,6 +21,9 @@ const DATA_CENTER: &str = "cf.colo.id";
 /// The beginnings of the characteristics that only an Enterprise zone can use.
 const ADVANCED: [&str; 7] =
     ["http.", "ip.src.", "ip.geoip.", "cf.bot_management.", "lookup_json_", "raw.http.", "substring("];
+/// The fields that a Free zone was seen to refuse in the rule's expression, with the plan that is documented for each.
+const PAID_FIELDS: [(&str, Plan); 3] =
+    [("http.request.uri.query", Plan::Pro), ("http.user_agent", Plan::Business), ("ip.src", Plan::Business)];
 
 const COUNT: Shape = Integer(1, i32::MAX as i64);
 const PERIOD: Shape = Where(&COUNT, |period| {
@@ -57,6 +60,17 @@ fn plan_for(characteristic: &Value) -> Option<Plan> {
 }
 
 impl Validator<'_> {
+    pub(super) fn ratelimit_fields(&mut self, pointer: &str, expression: &Value) {
+        // The check of every expression reports one that is invalid.
+        let Some(Ok(uses)) = expression.as_str().map(expression::scan) else { return };
+        for (field, plan) in PAID_FIELDS {
+            if self.plan < plan && uses.fields.contains(&field) {
+                let message = format!("not entitled to use the field {field} in a rate limiting rule");
+                self.problems.plain(error::NOT_ENTITLED, pointer, message);
+            }
+        }
+    }
+
     pub(super) fn ratelimit(&mut self, action: &str, pointer: &str, limit: &Value) {
         self.check(&RATELIMIT, NO_CODE, pointer, limit);
         if !limit.is_object() {

@@ -96,7 +96,6 @@ async fn items_are_paged_with_a_cursor() {
 #[tokio::test(start_paused = true)]
 async fn names_the_quota_and_use_by_a_rule_are_enforced() {
     let (scene, list) = with_list();
-    scene.switch(|switches| switches.list_quota = 1);
     for (name, kind, code) in
         [("Office", "ip", 10029), ("office", "ip", 10021), ("more", "ip", 10019), ("more", "asn", 0)]
     {
@@ -112,4 +111,20 @@ async fn names_the_quota_and_use_by_a_rule_are_enforced() {
     scene.delete(&list).await.ok();
     assert_eq!(scene.get(&list).await.refusal(), (404, 10001));
     scene.delete(&list).await.ok();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_best_zone_of_the_account_or_the_switch_decides_the_quota() {
+    let scene = Scene::new(Plan::Free);
+    scene.cloudflare.add_zone(ACCOUNT, "example.org", Plan::Pro);
+    let create = async |number: u8| {
+        let list = json!({ "name": format!("list_{number}"), "kind": "ip" });
+        scene.ask("POST", &account("rules/lists"), list).await.code()
+    };
+    for number in 1..=10 {
+        assert_eq!(create(number).await, 0);
+    }
+    assert_eq!(create(11).await, 10019);
+    scene.switch(|switches| switches.list_quota = Some(11));
+    assert_eq!(create(11).await, 0);
 }

@@ -68,7 +68,10 @@ async fn each_invalid_rule_gets_its_code_and_pointer() {
 async fn a_free_zone_can_turn_polish_off_and_override_rules_that_the_catalogue_lacks() {
     let scene = Scene::new(Plan::Free);
     let rule = |action, parameters| json!({ "action": action, "expression": "true", "action_parameters": parameters });
-    scene.add_rule("http_config_settings", rule("set_config", json!({ "polish": "off" }))).await.ok();
+    scene
+        .add_rule("http_config_settings", rule("set_config", json!({ "polish": "off", "mirage": false })))
+        .await
+        .ok();
     let (free, id) = ("77454fe2d30c4220b5701f6fdfb893ba", "9f7e454e4cad45abbcc40696037f70df");
     let overrides = json!({
         "rules": [{ "id": id, "enabled": false }], "categories": [{ "category": "cve-2021-44228", "enabled": false }],
@@ -78,10 +81,29 @@ async fn a_free_zone_can_turn_polish_off_and_override_rules_that_the_catalogue_l
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_plan_decides_which_fields_a_rate_limit_can_match() {
+    for (plan, expression, code) in [
+        (Plan::Free, r#"http.host eq "ip.src" and http.request.method eq "POST""#, 0),
+        (Plan::Pro, r#"http.request.uri.query eq "a""#, 0),
+        (Plan::Pro, "ip.src ne 192.0.2.1", 50002),
+        (Plan::Business, "ip.src ne 192.0.2.1", 0),
+    ] {
+        let limit = json!({
+            "characteristics": ["ip.src", "cf.colo.id"], "period": 10, "requests_per_period": 5, "mitigation_timeout": 10,
+        });
+        let rule = json!({ "action": "block", "expression": expression, "ratelimit": limit });
+        assert_eq!(Scene::new(plan).add_rule("http_ratelimit", rule).await.code(), code, "{expression}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn long_texts_are_refused() {
     let scene = Scene::new(Plan::Pro);
     assert_eq!(scene.add_rule(CUSTOM, block(&"r".repeat(129))).await.code(), 20166);
     let mut rule = block(&"r".repeat(128));
+    rule["description"] = "ü".repeat(4097).into();
+    assert_eq!(scene.add_rule(CUSTOM, rule.clone()).await.code(), 20208);
+    rule["description"] = "ü".repeat(4096).into();
     rule["expression"] = "e".repeat(4097).into();
     assert_eq!(scene.add_rule(CUSTOM, rule.clone()).await.code(), 20127);
     rule["expression"] = "e".repeat(4096).into();
