@@ -7460,10 +7460,12 @@ spec:
             description: The desired state of the BotManagement.
             properties:
               aiBotsMigrationOptOut:
-                description: Declines updates of the rule for AI crawlers.
+                description: Declines updates of the rule for AI crawlers. Deprecated
+                  by Cloudflare.
                 type: boolean
               aiBotsProtection:
-                description: Blocks AI crawlers.
+                description: 'Blocks AI crawlers. Deprecated by Cloudflare: use `aiSearch`,
+                  `aiTraining` and `aiUser`.'
                 enum:
                 - disabled
                 - block
@@ -7503,7 +7505,7 @@ spec:
                 description: Publishes the three AI policies in `robots.txt`.
                 type: boolean
               cfRobotsVariant:
-                description: The policy text in `robots.txt`.
+                description: The policy text in `robots.txt`. Deprecated by Cloudflare.
                 enum:
                 - "off"
                 - policy_only
@@ -7528,7 +7530,8 @@ spec:
                   and no rule can skip it.
                 type: boolean
               isRobotsTxtManaged:
-                description: Puts Cloudflare's rules before the site's `robots.txt`.
+                description: 'Puts Cloudflare''s rules before the site''s `robots.txt`.
+                  Deprecated by Cloudflare: use `botPreferenceSyncEnabled`.'
                 type: boolean
               jsdAPIResultsEnabled:
                 description: Uses detection results that are submitted through the
@@ -9224,6 +9227,7 @@ spec:
                 type: object
               sharedDictionary:
                 description: Offers the response to browsers as a compression dictionary.
+                  Needs a paid plan.
                 properties:
                   matchPattern:
                     description: The URLs that may use the dictionary.
@@ -10471,6 +10475,7 @@ spec:
                 type: boolean
               contentConverter:
                 description: Convert HTML to Markdown for clients that ask for it.
+                  `true` needs a paid plan.
                 type: boolean
               description:
                 description: Description of the rule, shown in the dashboard.
@@ -10478,12 +10483,12 @@ spec:
                 type: string
               disableApps:
                 description: 'Turn off Cloudflare Apps. Only for adopting an older
-                  rule: Cloudflare refuses to write it.'
+                  rule: Cloudflare has deprecated it, and refuses to write it.'
                 enum:
                 - true
                 type: boolean
               disablePayPerCrawl:
-                description: Turn off Pay Per Crawl.
+                description: Turn off Pay Per Crawl. Needs a paid plan.
                 enum:
                 - true
                 type: boolean
@@ -10521,8 +10526,8 @@ spec:
                 description: Stop other sites from embedding images (Hotlink Protection).
                 type: boolean
               mirage:
-                description: Optimize images for slow connections (Mirage). Deprecated
-                  by Cloudflare.
+                description: Optimize images for slow connections (Mirage). `true`
+                  needs a paid plan. Deprecated by Cloudflare.
                 type: boolean
               opportunisticEncryption:
                 description: Offer encrypted connections for HTTP URLs (Opportunistic
@@ -10566,7 +10571,8 @@ spec:
                 minimum: -2147483648
                 type: integer
               redirectsForAITraining:
-                description: Redirect AI training crawlers to canonical URLs.
+                description: Redirect AI training crawlers to canonical URLs. `true`
+                  needs a paid plan.
                 type: boolean
               requestBodyBuffering:
                 description: How much of a request body is buffered before it is sent
@@ -10601,7 +10607,8 @@ spec:
                   Excludes).
                 type: boolean
               ssl:
-                description: The encryption mode for connections to the origin.
+                description: The encryption mode for connections to the origin. `origin_pull`
+                  needs an Enterprise plan.
                 enum:
                 - "off"
                 - flexible
@@ -10611,7 +10618,7 @@ spec:
                 type: string
               sxg:
                 description: 'Use Signed Exchanges. Only for adopting an older rule:
-                  Cloudflare refuses to write it.'
+                  Cloudflare has deprecated it, and refuses to write it.'
                 type: boolean
               webmcpEnabled:
                 description: Turn WebMCP on or off.
@@ -10839,6 +10846,7 @@ spec:
                 minLength: 1
                 type: string
               contentType:
+                default: text/html
                 description: Media type of the response.
                 enum:
                 - text/html
@@ -14133,7 +14141,8 @@ spec:
         description: An IPList is a list of IP addresses and ranges that rule expressions
           can use as `$name`. Cloudflare replaces the items asynchronously and all
           at once. `Ready` is true when the list holds exactly the items in the spec.
-          Without `items`, another tool can fill the list.
+          Without `items`, another tool can fill the list. An account without a paid
+          zone can have one IP list.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -16770,7 +16779,7 @@ spec:
                     x-kubernetes-list-type: map
                   sensitivityLevel:
                     description: The sensitivity of all rules, in rulesets that have
-                      one. `eoff` means essentially off.
+                      one. `eoff` means essentially off. A Free zone refuses it.
                     enum:
                     - default
                     - medium
@@ -19938,7 +19947,8 @@ spec:
           `http_ratelimit`). It counts the requests that match its expression, and
           applies its action to clients that exceed the limit. A Free zone can have
           one such rule, which must block, count by `ip.src`, and have a period and
-          a timeout of 10 seconds.
+          a timeout of 10 seconds. Its expression cannot use `ip.src`, `http.user_agent`
+          or the query.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -22637,7 +22647,8 @@ spec:
                   type: array
                   x-kubernetes-list-type: set
                 description: 'For `skip`: single rules to skip. Each key is a ruleset''s
-                  ID, and its value lists the IDs of rules in that ruleset.'
+                  ID, and its value lists the IDs of rules in that ruleset. A Free
+                  zone refuses it.'
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -22650,7 +22661,7 @@ spec:
                 type: string
               rulesets:
                 description: 'For `skip`: IDs of the rulesets to skip. For a managed
-                  ruleset, use a ManagedRulesetException.'
+                  ruleset, use a ManagedRulesetException. A Free zone refuses it.'
                 items:
                   maxLength: 32
                   pattern: ^[0-9a-f]{32}$

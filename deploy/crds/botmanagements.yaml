@@ -55,10 +55,10 @@ spec:
             description: The desired state of the BotManagement.
             properties:
               aiBotsMigrationOptOut:
-                description: Declines updates of the rule for AI crawlers.
+                description: Declines updates of the rule for AI crawlers. Deprecated by Cloudflare.
                 type: boolean
               aiBotsProtection:
-                description: Blocks AI crawlers.
+                description: "Blocks AI crawlers. Deprecated by Cloudflare: use `aiSearch`, `aiTraining` and `aiUser`."
                 enum:
                 - disabled
                 - block
@@ -96,7 +96,7 @@ spec:
                 description: Publishes the three AI policies in `robots.txt`.
                 type: boolean
               cfRobotsVariant:
-                description: The policy text in `robots.txt`.
+                description: The policy text in `robots.txt`. Deprecated by Cloudflare.
                 enum:
                 - "off"
                 - policy_only
@@ -120,7 +120,7 @@ spec:
                 description: Challenges known bots on a Free zone. It needs `enableJS`, and no rule can skip it.
                 type: boolean
               isRobotsTxtManaged:
-                description: Puts Cloudflare's rules before the site's `robots.txt`.
+                description: "Puts Cloudflare's rules before the site's `robots.txt`. Deprecated by Cloudflare: use `botPreferenceSyncEnabled`."
                 type: boolean
               jsdAPIResultsEnabled:
                 description: Uses detection results that are submitted through the API.

@@ -88,7 +88,7 @@ spec:
                 maxLength: 4096
                 type: string
               disableApps:
-                description: "Turn off Cloudflare Apps. Only for adopting an older rule: Cloudflare refuses to write it."
+                description: "Turn off Cloudflare Apps. Only for adopting an older rule: Cloudflare has deprecated it, and refuses to write it."
                 enum:
                 - true
                 type: boolean
@@ -204,7 +204,7 @@ spec:
                 - origin_pull
                 type: string
               sxg:
-                description: "Use Signed Exchanges. Only for adopting an older rule: Cloudflare refuses to write it."
+                description: "Use Signed Exchanges. Only for adopting an older rule: Cloudflare has deprecated it, and refuses to write it."
                 type: boolean
               webmcpEnabled:
                 description: Turn WebMCP on or off.

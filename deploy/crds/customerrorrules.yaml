@@ -69,6 +69,7 @@ spec:
                 minLength: 1
                 type: string
               contentType:
+                default: text/html
                 description: Media type of the response.
                 enum:
                 - text/html

@@ -1,4 +1,4 @@
-# Known differences between the real Cloudflare API and its OpenAPI document (August 2024) or the types of its SDK.
+# Known differences between the real Cloudflare API and its OpenAPI document, at the commit that document.json names.
 # Each entry allows a sandbox response or a kflare request that is correct although it violates the schemas in this
 # directory. Any other violation is a bug in the sandbox or in kflare.
 #
@@ -8,7 +8,6 @@
 # flaw:      null, type, enum, bound, form, missing, unknown, readonly, unheard (there is no schema)
 # of:        restricts the exception to objects with this `type`
 # got:       restricts the exception to this value
-# facts:     document or sdk; restricts the exception to the schemas from that source
 #
 # An unused exception fails the test every_operation_fits_and_every_exception_stands_for_something.
 
@@ -27,18 +26,9 @@
   source: Cloudflare's Terraform provider and its Go SDK v0; testing/clients/differences.json
 - operation: "*/dns_records*"
   side: answer
-  at: [/result/type, /result/*/type]
-  flaw: enum
-  got: '"OPENPGPKEY"'
-  facts: document
-  why: The type is newer than the document.
-  source: SDK, RecordResponse.OpenpgpkeyRecord
-- operation: "*/dns_records*"
-  side: answer
   at: [/result/content, /result/*/content, /result/data/target, /result/*/data/target]
   flaw: form
   got: '"."'
-  facts: document
   why: The root is the target of an MX or SRV record that says that there is no such service.
   source: RFC 7505 and RFC 2782
 - operation: "*/dns_records*"
@@ -51,25 +41,7 @@
   side: answer
   at: [/result/synced, /result/admin_locked, /result/subdomains, /result/priority]
   flaw: unknown
-  why: The settings and the catch-all rule have more fields than their types.
-  source: Recorded responses in cloudflare/cf-terraforming
-- operation: "GET */email/routing/*"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The SDK's type has only the fields that it pages with.
-  source: Recorded responses in cloudflare/cf-terraforming
-- operation: "GET */routes*"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The SDK's type has only the fields that it pages with.
-  source: Recorded responses in cloudflare/cf-terraforming
-- operation: "GET */pages/projects"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The SDK's type has only the fields that it pages with.
+  why: The settings and the catch-all rule have more fields than the document.
   source: Recorded responses in cloudflare/cf-terraforming
 - operation: "*/email/routing/addresses*"
   side: answer
@@ -77,9 +49,9 @@
   flaw: "null"
   why: An address that is not confirmed has no time.
   source: Recorded responses in cloudflare/cf-terraforming
-- operation: "*/settings/{}"
+- operation: "*/zones/{}/settings*"
   side: answer
-  at: [/result/value]
+  at: [/result/value, /result/*/value]
   flaw: type
   why: The value of proxy_read_timeout is read as a string.
   source: A debug log in issue 1397 of Cloudflare's Terraform provider
@@ -111,22 +83,14 @@
   side: answer
   at: [/result/name, /result/*/name]
   flaw: form
-  facts: document
   why: An international zone is named in Unicode.
   source: DNSControl, providers/cloudflare/rest.go
 - operation: "*/zones/{}"
   side: answer
   at: [/result/name]
   flaw: form
-  facts: document
   why: A single zone has the same name as in the list.
   source: DNSControl, providers/cloudflare/rest.go
-- operation: "*/hold"
-  side: answer
-  at: [/result/include_subdomains]
-  flaw: type
-  why: It is a boolean, as in the request that sets it.
-  source: Cloudflare's Go SDK v0, which decodes a boolean (zone_hold.go)
 - operation: "*"
   side: answer
   at: [/result/settings/abuse_contact_email, /result/*/settings/abuse_contact_email, /result/*/account/settings/abuse_contact_email]
@@ -139,12 +103,6 @@
   flaw: unknown
   why: Lists by page say how many pages there are, which Cloudflare's Go SDK v0 goes by.
   source: Cloudflare's Go SDK v0, type ResultInfo
-- operation: "*/accounts/{}/tokens"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The operation is newer than the document, and the SDK names only what it goes by.
-  source: The document, of every other list by page
 - operation: "*"
   side: answer
   at: [/errors/*/error_chain]
@@ -155,42 +113,13 @@
   side: answer
   at: [/errors/*/code]
   flaw: bound
-  facts: document
   why: Some products have codes below 1000.
   source: Wrangler, which knows 400 of tokens and 971 of too many requests
-- operation: P* /zones/{}/dns_records*
-  side: request
-  at: [/body/id]
-  flaw: missing
-  facts: document
-  why: The document describes a record as it is answered; a new one has no ID yet, and that of another stands in the path.
-  source: SDK, RecordCreateParams and RecordUpdateParams
-- operation: PATCH /zones/{}/dns_records/{}
-  side: request
-  at: [/body/type, /body/name, /body/content, /body/data, /body/priority, /body/ttl]
-  flaw: missing
-  why: What a patch leaves out stays as it is.
-  source: Cloudflare's Go SDK v0, whose UpdateDNSRecordParams leaves out what is empty; the clients' situation of a patch
-- operation: POST /zones/{}/dns_records/batch
-  side: request
-  at: [/body/patches/*/type, /body/patches/*/name, /body/patches/*/ttl]
-  flaw: missing
-  why: What a patch leaves out stays as it is, in a batch too.
-  source: Cloudflare's documentation of batches, whose example patches hold an ID and what changes
-- operation: "*/zones/{}/dns_records*"
-  side: request
-  at: [/body/type, /query/type]
-  flaw: enum
-  got: '"OPENPGPKEY"'
-  facts: document
-  why: The type is newer than the document.
-  source: SDK, RecordCreateParams
 - operation: "*/zones/{}/dns_records*"
   side: request
   at: [/body/content, /body/data/target]
   flaw: form
   got: '"."'
-  facts: document
   why: The root is the target of an MX or SRV record that says that there is no such service.
   source: RFC 7505 and RFC 2782
 - operation: "*tunnel*"
@@ -209,15 +138,8 @@
   side: answer
   at: [/result]
   flaw: "null"
-  facts: document
   why: There is nothing to tell.
   source: SDK, which takes null beside ConnectionDeleteResponse
-- operation: DELETE /accounts/{}/cfd_tunnel/{}*
-  side: request
-  at: [/body]
-  flaw: missing
-  why: There is nothing to say, so the body that the document demands may be missing.
-  source: SDK, whose calls send none
 - operation: "*/cfd_tunnel/{}/configurations"
   side: answer
   at: [/result/config/ingress/*/hostname]
@@ -258,12 +180,6 @@
   flaw: unknown
   why: The API stores these settings of cloudflared, although it does not document them.
   source: cf-terraforming's recorded tunnel configuration
-- operation: "*/cfd_tunnel/{}/configurations"
-  side: answer
-  at: [/result/config/warp-routing]
-  flaw: unknown
-  why: The SDK left the field out, which the API still answers.
-  source: The document, tunnel_config; Cloudflare's Go SDK v0, type TunnelConfiguration
 - operation: "GET */cfd_tunnel/{}/configurations"
   side: answer
   at: [/result/config]
@@ -310,246 +226,52 @@
   flaw: "null"
   why: The list of versions has null for no errors or messages.
   source: The recordings of chenhunghan/flare-operator
-
-# The products below are checked against the document alone, because their SDK types are not extracted.
-- operation: "*/storage/kv/namespaces"
-  side: request
-  at: [/query/per_page]
-  flaw: bound
-  why: The largest page has grown from 100 to 1,000, and the sandbox refuses a larger one.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */r2/buckets"
-  side: answer
-  at: [/result]
-  flaw: type
-  why: The rows are in result.buckets.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/r2/buckets*"
-  side: answer
-  at: [/result/jurisdiction]
-  flaw: unknown
-  why: The field is newer than the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "*/r2/buckets*"
   side: answer
   at: [/result/location]
   flaw: enum
   why: The location is returned in upper case.
   source: Observed on the live API by the authors of the Go kflare
-- operation: "POST */r2/buckets"
-  side: request
-  at: [/body/locationHint]
-  flaw: enum
-  got: '"oc"'
-  why: The hint is newer than the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */d1/database"
-  side: answer
-  at: [/result]
-  flaw: type
-  why: The document puts the list in an envelope whose result is an object.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "POST */d1/database/{}/query"
-  side: answer
-  at: [/result]
-  flaw: type
-  why: The document puts the results of the statements in an envelope whose result is an object.
-  source: SDK, QueryResultsSinglePage
-- operation: "DELETE */d1/database/{}"
-  side: answer
-  at: [/result]
-  flaw: "null"
-  why: A delete has no result.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "*/d1/database*"
   side: answer
-  at: [
-    /result/file_size, /result/num_tables, /result/read_replication, /result/running_in_region, /result/jurisdiction,
-    /result/created_in_region, /result/*/jurisdiction, /result/*/file_size, /result/*/num_tables,
-    ]
+  at: [/result/running_in_region, /result/created_in_region]
   flaw: unknown
-  why: The fields are newer than the document, which also has fewer for a create than for a read.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "POST */d1/database"
-  side: request
-  at: [/body/jurisdiction, /body/read_replication]
-  flaw: unknown
-  why: The fields are newer than the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/d1/database*"
-  side: answer
-  at: [/result/name, /result/*/name]
-  flaw: form
-  why: A name may have capitals.
-  source: Observed on the live API by the authors of the Go kflare
-- operation: "POST */d1/database"
-  side: request
-  at: [/body/name]
-  flaw: form
-  why: A name may have capitals.
-  source: Observed on the live API by the authors of the Go kflare
-- operation: "*/queues*"
-  side: answer
-  at: [
-    /queue_id, /queue_name, /created_on, /modified_on, /producers, /producers_total_count, /consumers,
-    /consumers_total_count,
-    ]
-  flaw: missing
-  why: The document requires the fields of a queue on the envelope instead of on its result.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/queues*"
-  side: answer
-  at: [/result, /result/producers, /result/consumers, /result/*/producers, /result/*/consumers]
-  flaw: type
-  why: The document calls a single queue an array, and its producers and consumers objects.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "DELETE */queues/{}"
-  side: answer
-  at: [/result]
-  flaw: "null"
-  why: A delete has no result.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/queues*"
-  side: answer
-  at: [
-    /result/jurisdiction, /result/settings, /result/*/jurisdiction, /result/*/settings, /result/producers,
-    /result/producers_total_count, /result/consumers, /result/consumers_total_count,
-    ]
-  flaw: unknown
-  why: The fields are newer than the document, which also has fewer for an update than for a read.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */queues"
-  side: request
-  at: [/query]
-  flaw: unheard
-  why: The document has no parameters for the list, although it describes its pages.
-  source: Wrangler, which sends page and name
+  why: The regions of a database are not documented.
+  source: Wrangler; observed on the live API by the authors of the Go kflare
 - operation: "*/workers/scripts*"
   side: answer
   at: [
-    /result/compatibility_date, /result/compatibility_flags, /result/deployment_id, /result/handlers,
-    /result/has_assets, /result/has_modules, /result/last_deployed_from, /result/limits, /result/observability,
-    /result/placement, /result/tag, /result/tags, /result/*/compatibility_date, /result/*/compatibility_flags,
-    /result/*/deployment_id, /result/*/handlers, /result/*/has_assets, /result/*/has_modules,
-    /result/*/last_deployed_from, /result/*/limits, /result/*/observability, /result/*/placement, /result/*/tag,
-    /result/*/tags, /result/*/routes, /result/bindings/*/database_id, /result/bindings/*/entrypoint,
-    /result/bindings/*/jurisdiction,
+    /result/deployment_id, /result/*/deployment_id, /result/annotations, /result/streaming_tail_consumers,
+    /result/*/streaming_tail_consumers, /result/bindings/*/props, /result/bindings/*/delivery_delay,
     ]
   flaw: unknown
-  why: The fields are newer than the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026; Wrangler
-- operation: "*/workers/scripts*"
-  side: answer
-  at: [/result/usage_model, /result/*/usage_model]
-  flaw: form
-  got: '"standard"'
-  why: The usage model is newer than the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/workers/scripts*"
-  side: answer
-  at: [
-    /result/cache_options, /result/*/cache_options, /result/exports, /result/*/exports, /result/migration_tag,
-    /result/*/migration_tag, /result/named_handlers, /result/*/named_handlers, /result/streaming_tail_consumers,
-    /result/*/streaming_tail_consumers, /result/annotations, /result/entry_point, /result/limits/subrequests,
-    /result/placement/*, /result/bindings/*/part, /result/bindings/*/props, /result/bindings/*/delivery_delay,
-    /result/bindings/*/dispatch_namespace, /result/bindings/*/outbound/worker/entrypoint,
-    ]
-  flaw: unknown
-  why: These settings and members of bindings are newer than the document too.
-  source: Cloudflare's SDK of 2026; Wrangler
-- operation: "*/workers/scripts*"
-  side: answer
-  at: [/result/tail_consumers, /result/*/tail_consumers, /result/resources/script/handlers]
-  flaw: "null"
-  why: An empty list reads null, except in the settings.
-  source: The recordings of chenhunghan/flare-operator
-- operation: "GET */workers/scripts/{}/settings"
-  side: answer
-  at: [/result/bindings/*/outbound/params/*]
-  flaw: type
-  why: A parameter of an outbound Worker has become an object.
-  source: Cloudflare's SDK of 2026; Wrangler
+  why: These members are not documented.
+  source: Wrangler
 - operation: "GET */workers/scripts/{}/versions*"
   side: answer
   at: [
     /result/items/*/annotations, /result/items/*/metadata/has_preview, /result/metadata/has_preview,
-    /result/resources/script/placement, /result/resources/script_runtime/assets,
-    /result/resources/script_runtime/containers, /result/resources/script_runtime/limits/subrequests,
+    /result/resources/script_runtime/assets, /result/resources/script_runtime/containers, /result/cache_options,
+    /result/resources/script/placement, /result/resources/bindings/*/props, /result/resources/bindings/*/delivery_delay,
     ]
   flaw: unknown
-  why: A version has more members than the SDK's type.
+  why: A version has more members than the document.
   source: The recordings of chenhunghan/flare-operator; Wrangler
-- operation: "GET */workers/scripts/{}/versions/{}"
-  side: answer
-  at: [/result/resources/bindings]
-  flaw: type
-  why: The bindings are an array.
-  source: Wrangler
 - operation: "GET */workers/scripts/{}/bindings"
   side: answer
   at: [""]
   flaw: unheard
   why: The operation is not in the document.
   source: Cloudflare's Go SDK v0, which calls it
-- operation: "*/queues/{}*"
+- operation: "*/queues*"
   side: answer
   at: [
     /result/script, /result/*/script, /result/queue_id, /result/*/queue_id, /result/consumers/*/script,
-    /result/consumers/*/queue_id,
+    /result/consumers/*/queue_id, /result/*/consumers/*/script, /result/*/consumers/*/queue_id,
     ]
   flaw: unknown
   why: A consumer is read with its queue's ID, and with script in place of script_name.
   source: The recordings of cf-terraforming; Wrangler
-- operation: "GET */workers/scripts/{}/settings"
-  side: answer
-  at: [/result/bindings/*/type, /result/placement/mode]
-  flaw: enum
-  why: The document lacks the binding types for text, secrets and JSON, the newer ones, and targeted placement.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */workers/scripts/{}/settings"
-  side: answer
-  at: [/result/bindings/*/binding, /result/bindings/*/certificate]
-  flaw: missing
-  why: The document requires fields that it does not define. They are called name and certificate_id.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */workers/scripts/{}/*"
-  side: answer
-  at: [/success]
-  flaw: enum
-  got: "false"
-  why: The document describes a refusal with the envelope of a success.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */workers/scripts/{}/*"
-  side: answer
-  at: [/result]
-  flaw: unknown
-  got: "null"
-  why: A refusal has a result of null, which that envelope lacks.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "PUT */workers/scripts/{}"
-  side: request
-  at: [/query/bindings_inherit]
-  flaw: unknown
-  why: The parameter is newer than the document.
-  source: Wrangler, which sends it
-- operation: "GET */workers/scripts/{}"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The download is raw JavaScript or a form.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "GET */workers/scripts/{}/content/v2"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The download is raw JavaScript or a form.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "DELETE */workers/scripts/{}"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The document describes no body for this response.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "GET */workers/services/{}"
   side: answer
   at: [""]
@@ -564,22 +286,10 @@
   source: Observed on the live API by the authors of the Go kflare
 - operation: "*/rules/lists*"
   side: answer
-  at: [/result]
-  flaw: type
-  why: The document puts a single object in the envelope of a collection.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/rules/lists*"
-  side: answer
   at: [/result/description, /result/*/description, /result/*/comment]
   flaw: "null"
   why: An empty text is stored as null.
   source: Observed on the live API by the authors of the Go kflare
-- operation: "GET */rules/lists/{}/items"
-  side: answer
-  at: [/result/*]
-  flaw: type
-  why: The document requires an item to be both an object and the value of its ip field.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "*/rulesets*"
   side: answer
   at: [/result/rules]
@@ -588,60 +298,17 @@
   source: Observed on the live API by the authors of the Go kflare
 - operation: "*/rulesets*"
   side: answer
-  at: [/result]
-  flaw: "null"
-  why: A dry run has no result.
-  source: Cloudflare's SDK of 2026, in its description of dry_run
-- operation: "*/rulesets*"
-  side: answer
   at: [/result/rules/*/action_parameters/version]
   flaw: unknown
   got: '"latest"'
   why: An execute rule is returned with the version of the ruleset that it runs.
   source: Observed on the live API by the authors of the Go kflare
-- operation: "*/rulesets*"
-  side: answer
-  at: [/result/rules/*/action_parameters/uri/query]
-  flaw: unknown
-  why: One rule can rewrite both the path and the query, which the SDK's types give as alternatives.
-  source: Cloudflare's documentation of URL rewrite rules
-- operation: "*/rulesets*"
-  side: request
-  at: [/body/action_parameters/uri/query, /body/rules/*/action_parameters/uri/query]
-  flaw: unknown
-  why: One rule can rewrite both the path and the query, which the SDK's types give as alternatives.
-  source: Cloudflare's documentation of URL rewrite rules
-- operation: "DELETE */rulesets/{}"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The status is 204, which has no body.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "DELETE */managed_headers"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The status is 204, which has no body.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/managed_headers"
-  side: answer
-  at: [/errors/*/code]
-  flaw: missing
-  facts: document
-  why: Managed transforms are part of the Rulesets API, many of whose errors have no code.
-  source: Observed on the live API, for rulesets, by the authors of the Go kflare
 - operation: "*/domains/records*"
   side: answer
   at: [""]
   flaw: unheard
   why: The operation is not in the document.
   source: Wrangler, which calls it
-- operation: "*/zones/{}/settings"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: Neither the document nor the SDK's types describe reading or writing all settings at once.
-  source: Cloudflare's Go SDK v0, which calls it
 - operation: "POST */domains/changeset"
   side: answer
   at: [""]
@@ -656,16 +323,10 @@
   source: Wrangler, which calls it
 - operation: "PUT */workers/domains"
   side: request
-  at: [/body/override_existing_origin, /body/environment, /body/enabled, /body/previews_enabled]
+  at: [/body/override_existing_origin]
   flaw: unknown
-  why: The SDK lacks the option that moves a domain to another Worker, and the settings of a domain.
-  source: The message of error 100116; Alchemy, Cloudflare's Terraform provider and Wrangler, which send them
-- operation: "*/workers/domains*"
-  side: answer
-  at: [/result/enabled, /result/previews_enabled, /result/*/enabled, /result/*/previews_enabled]
-  flaw: unknown
-  why: The SDK lacks the settings of a domain.
-  source: Wrangler, which reads them
+  why: The document lacks the option that moves a domain to another Worker.
+  source: The message of error 100116; Alchemy, Cloudflare's Terraform provider and Wrangler, which send it
 - operation: "*/dns_records*"
   side: answer
   at: [/result/meta/read_only, /result/meta/origin_worker_id, /result/*/meta/read_only, /result/*/meta/origin_worker_id]
@@ -690,50 +351,12 @@
   flaw: unknown
   why: The dashboard's failure mode of a route is not documented.
   source: CrowdSec's Cloudflare Worker bouncer
-- operation: "*/workers/routes*"
+- operation: "*/workers/*"
   side: answer
-  at: [/result/request_limit_fail_open, /result/*/request_limit_fail_open]
+  at: [/result/request_limit_fail_open, /result/*/request_limit_fail_open, /result/*/routes/*/request_limit_fail_open]
   flaw: unknown
   why: The dashboard's failure mode of a route is not documented.
   source: CrowdSec's Cloudflare Worker bouncer
-- operation: "*/challenges/widgets*"
-  side: request
-  at: [/body/region]
-  flaw: enum
-  got: '"china"'
-  facts: document
-  why: The region is newer than the document.
-  source: Cloudflare's SDK of 2026
-- operation: "*/challenges/widgets*"
-  side: answer
-  at: [/result/region, /result/*/region]
-  flaw: enum
-  got: '"china"'
-  facts: document
-  why: The region is newer than the document.
-  source: Cloudflare's SDK of 2026
-- operation: "*/rulesets*"
-  side: request
-  at: [/path]
-  flaw: enum
-  got: '"http_response_cache_settings"'
-  why: The phase is newer than the document.
-  source: Cloudflare's SDK of 2026
-- operation: "*/rulesets*"
-  side: answer
-  at: [/result/rules/*/action_parameters/no-cache/value, /result/rules/*/action_parameters/private/value]
-  flaw: missing
-  why: The SDK gives the types of all directives one name, so TypeScript merges them. These two have no value.
-  source: Cloudflare's SDK of 2026
-- operation: "*/rulesets*"
-  side: request
-  at: [
-    /body/action_parameters/no-cache/value, /body/rules/*/action_parameters/no-cache/value,
-    /body/action_parameters/private/value, /body/rules/*/action_parameters/private/value,
-    ]
-  flaw: missing
-  why: The SDK gives the types of all directives one name, so TypeScript merges them. These two have no value.
-  source: Cloudflare's SDK of 2026
 - operation: "*/access/*"
   side: answer
   at: [
@@ -743,7 +366,7 @@
     /result/expires_at, /result/*/expires_at,
     ]
   flaw: unknown
-  why: The SDK omits the second ID, and the times from some types.
+  why: The document omits the second ID, and the times from some objects.
   source: Responses recorded in cloudflare/cf-terraforming
 - operation: "*/access/apps*"
   side: answer
@@ -772,13 +395,13 @@
   side: answer
   at: [/result/is_default, /result/*/is_default]
   flaw: type
-  why: The SDK gives this flag the type of a list of rules.
-  source: SDK, GroupCreateParams
+  why: The document gives this flag the type of a list of rules.
+  source: The document, whose requests have it as a boolean
 - operation: "*/access/service_tokens*"
   side: answer
   at: [/result/last_seen_at, /result/*/last_seen_at]
   flaw: unknown
-  why: A token that has been used has this field, which the SDK omits.
+  why: A token that has been used has this field, which the document omits.
   source: Cloudflare's Go SDK, pull request 4235
 - operation: "PUT */access/service_tokens/{}"
   side: answer
@@ -792,12 +415,6 @@
   flaw: unknown
   why: The response to a create has the version. Reads are assumed to have it too, although those of early 2025 did not.
   source: Cloudflare's guide to service tokens
-- operation: "GET */access/*"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The SDK's type has only what it needs for paging.
-  source: Responses recorded in cloudflare/cf-terraforming
 - operation: "*/access/*"
   side: answer
   at: [
@@ -807,24 +424,11 @@
   flaw: unknown
   why: Cloudflare adds the organization's ID to a GitHub rule.
   source: linuxhq/ansible-collection-cloudflare
-- operation: "GET */pages/projects/{}/domains"
-  side: request
-  at: [/query]
-  flaw: unheard
-  why: The list has pages, although the SDK reads only one.
-  source: Recorded responses in cloudflare/cf-terraforming
-- operation: "GET */workers/workers/{}/versions/{}"
-  side: request
-  at: [/query/include]
-  flaw: enum
-  got: '"modules,sourcemaps"'
-  why: Source maps are returned only on request.
-  source: The schema of worker_version in Cloudflare's Terraform provider
-- operation: "*/settings/{}"
+- operation: "*/zones/{}/settings*"
   side: answer
-  at: [/result/id]
+  at: [/result/id, /result/*/id]
   flaw: enum
-  why: The SDK's type lacks ech, fonts, speed_brain and ssl_automatic_mode.
+  why: The general schema of a setting lacks those that have a route of their own, such as fonts, and a few others, such as ech.
   source: Cloudflare's documentation, and version 4 of its Terraform provider
 - operation: "*/access/*"
   side: answer
@@ -832,36 +436,12 @@
   flaw: unknown
   why: A write without the permission is refused with its text in this member.
   source: Public measurements of tokens without Access permissions
-- operation: "*/access/apps*"
-  side: request
-  at: [/body/policies/*]
-  flaw: type
-  why: The SDK's type for an application's own policy lacks its name, decision and rules.
-  source: The resource zero_trust_access_application of Cloudflare's Terraform provider
-- operation: "*/access/apps*"
-  side: request
-  at: [/body/domain]
-  flaw: missing
-  why: An application with only private destinations has no domain.
-  source: Issues 4938 and 5529 of Cloudflare's Terraform provider
 - operation: PUT /accounts/{}/tokens/{}
   side: request
   at: [/body/expires_on, /body/condition]
   flaw: "null"
   why: An update keeps an expiry or a condition that it omits, and null is reported to clear the expiry.
   source: Cloudflare's Terraform provider, issues 7131 and 2253
-- operation: "*/access/service_tokens*"
-  side: answer
-  at: [/result/leak_reported_at, /result/leak_reporter, /result/leak_report_url, /result/*/leak_reported_at, /result/*/leak_reporter, /result/*/leak_report_url]
-  flaw: unknown
-  why: A token whose secret was found in public has these fields.
-  source: Cloudflare's changelog of 2026-11-11
-- operation: "POST */load_balancers/pools"
-  side: request
-  at: [/body/check_regions]
-  flaw: unknown
-  why: A create takes the regions, and some subscriptions refuse one without them.
-  source: Issue 18 of cloudflare/cloudflare-ingress-controller
 - operation: "*/load_balancers/pools*"
   side: answer
   at: [/result/healthy, /result/*/healthy, /result/origins/*/healthy, /result/*/origins/*/healthy]
@@ -872,20 +452,8 @@
   side: answer
   at: [/result/pop_health/*]
   flaw: unknown
-  why: The health is a map of data centers, and the SDK's type is that of one entry.
+  why: The health is a map of data centers, and the document describes one entry.
   source: Cloudflare's documentation of load balancing
-- operation: "GET */healthchecks"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The SDK's type has only the fields that it pages with.
-  source: Recorded responses in cloudflare/cf-terraforming
-- operation: "GET */hyperdrive/configs"
-  side: answer
-  at: [/result_info/count, /result_info/total_count]
-  flaw: unknown
-  why: The SDK's type has only the fields that it pages with.
-  source: Recorded responses of other lists in cloudflare/cf-terraforming
 - operation: "GET */alerting/v3/policies*"
   side: answer
   at: [/result/conditions, /result/*/conditions]
@@ -902,24 +470,198 @@
   side: answer
   at: [/result/time_created, /result/*/time_created, /result/filter, /result/*/filter]
   flaw: unknown
-  why: A job has more fields than its type.
+  why: A job has more fields than the document.
   source: Recorded responses in cloudflare/cf-terraforming
-- operation: "GET */alerting/v3/policies*"
-  side: answer
-  at: [/result/filters/execution_interval, /result/*/filters/execution_interval]
-  flaw: unknown
-  why: Cloudflare adds this filter to a custom alert.
-  source: alchemy-run/alchemy, Alerting/CustomAlert.ts
-- operation: "PUT */alerting/v3/policies/*"
-  side: request
-  at: [/body/filters/execution_interval]
-  flaw: unknown
-  why: An update sends the filter back.
-  source: alchemy-run/alchemy, Alerting/CustomAlert.ts
-
 - operation: DELETE /zones/{}/custom_hostnames/{}
   side: answer
   at: [/success, /errors, /messages, /result]
   flaw: unknown
   why: The document gives the result without its envelope.
-  source: Assumed, because every other route of the product has the envelope.
+  source: Assumed, because the document does the same for DNS records
+- operation: "DELETE /zones/{}/dns_records/{}"
+  side: answer
+  at: [/success, /errors, /messages]
+  flaw: unknown
+  why: The document gives the envelope only its result.
+  source: Cloudflare's Go SDK v0, whose DeleteDNSRecord decodes the whole envelope
+- operation: "*/dns_records*"
+  side: answer
+  at: [/result/data, /result/*/data, /result/*/*/data]
+  flaw: missing
+  why: The document requires data of every record, but defines it only for some types.
+  source: The document, dns-record-without-data
+- operation: "POST */dns_records/import"
+  side: answer
+  at: [/timing]
+  flaw: unknown
+  why: An import says how long it took.
+  source: Cloudflare's OpenAPI document of August 2024
+- operation: "*/dns_settings"
+  side: answer
+  at: [/result/internal_dns/reference_zone_id]
+  flaw: missing
+  why: Only an internal zone can have a reference zone.
+  source: Assumed from Cloudflare's documentation of internal DNS
+- operation: "*"
+  side: answer
+  at: [/result]
+  flaw: unknown
+  got: "null"
+  why: A refusal has a result of null, which the schemas of some products omit.
+  source: The document, of the refusals of the other products
+- operation: "P* /zones*"
+  side: answer
+  at: [/errors/*/source]
+  flaw: unknown
+  why: The schema of zones omits the field that an error is about.
+  source: The document, of the errors of the other products
+- operation: "PUT /zones/{}/subscription"
+  side: answer
+  at: [/result/frequency]
+  flaw: enum
+  got: '"not-applicable"'
+  why: The Free plan is never billed.
+  source: The document, of the response to a read
+- operation: "*/rulesets*"
+  side: answer
+  at: [/errors/*/source/pointer]
+  flaw: bound
+  got: '""'
+  why: The pointer to the whole body is empty.
+  source: RFC 6901
+- operation: "GET /zones/{}/rulesets/{}"
+  side: answer
+  at: [/result/rules/*/expression]
+  flaw: missing
+  why: The rules of a managed ruleset do not show what they match.
+  source: Cloudflare's documentation of viewing a managed ruleset
+- operation: "*/access/*"
+  side: answer
+  at: [/errors/*/message]
+  flaw: missing
+  why: A write without the permission is refused with its text in the member error.
+  source: Public measurements of tokens without Access permissions
+- operation: "*/access/apps*"
+  side: answer
+  at: [/result/domain, /result/*/domain]
+  flaw: missing
+  why: An application with only private destinations has no domain.
+  source: Issues 4938 and 5529 of Cloudflare's Terraform provider
+- operation: "PUT */destinations/webhooks/{}"
+  side: request
+  at: [/body/url]
+  flaw: unknown
+  why: An update repeats the URL, which Cloudflare accepts and ignores.
+  source: Cloudflare's SDK 7.3, which requires it; users' reports that it is ignored
+- operation: "GET */load_balancers*"
+  side: answer
+  at: [/result_info]
+  flaw: missing
+  why: A list that is asked for without paging returns everything, and is assumed to need no page numbers.
+  source: The document, in its description of page
+- operation: "GET */r2/buckets"
+  side: answer
+  at: [/result_info, /result_info/total_count]
+  flaw: missing
+  why: The list has a cursor only while more buckets follow, and is assumed not to count them.
+  source: Cloudflare's OpenAPI document of August 2024
+- operation: "GET */workers/scripts/{}/versions"
+  side: answer
+  at: [/result_info]
+  flaw: unknown
+  why: The list has pages.
+  source: The document, in its parameters
+- operation: "GET */queues/{}/consumers"
+  side: answer
+  at: [/result_info]
+  flaw: unknown
+  why: The list is assumed to have pages, like that of queues.
+  source: The document, of the list of queues
+- operation: "*/pages/projects*"
+  side: answer
+  at: [/result/canonical_deployment, /result/latest_deployment, /result/*/canonical_deployment, /result/*/latest_deployment]
+  flaw: "null"
+  why: A new project has no deployment.
+  source: Cloudflare's SDK 7.3, whose types allow null
+- operation: "*/teamnet/routes*"
+  side: request
+  at: [/body/tunnel_id, /query/tunnel_id]
+  flaw: readonly
+  why: Requests share the schema of this field with responses.
+  source: The document, which requires it in a create
+- operation: "PUT */workers/domains"
+  side: request
+  at: [/body/zone_id, /body/zone_name, /body/enabled, /body/previews_enabled]
+  flaw: missing
+  why: The body shares the schema of the response, and adds that hostname and service are required.
+  source: Cloudflare's SDK 7.3, which requires only those two
+- operation: "PUT */workers/domains"
+  side: request
+  at: [/body/environment]
+  flaw: readonly
+  why: An update repeats the deprecated environment, so that an older domain keeps it.
+  source: Cloudflare's Terraform provider and Wrangler, which send it
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [/result/handlers, /result/*/handlers, /result/resources/script/handlers]
+  flaw: "null"
+  why: An empty list reads null.
+  source: The recordings of chenhunghan/flare-operator
+- operation: "DELETE */workers/scripts/{}"
+  side: answer
+  at: [/result]
+  flaw: enum
+  why: The result is the Worker's ID, and not null.
+  source: Recorded responses of the Workers API
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [/result/observability/logs/invocation_logs, /result/*/observability/logs/invocation_logs]
+  flaw: missing
+  why: The response to an upload repeats the settings as they were sent.
+  source: Recorded responses of the Workers API
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [/result/observability/logs/persist]
+  flaw: "null"
+  why: The response to an upload repeats the settings as they were sent.
+  source: Recorded responses of the Workers API
+- operation: "GET */workers/scripts/{}/*"
+  side: answer
+  at: [/result/bindings/*/json, /result/resources/bindings/*/json]
+  flaw: type
+  why: A JSON binding can be any value.
+  source: Wrangler, which uploads every variable that is not a string as one
+- operation: "GET */workers/scripts/{}/*"
+  side: answer
+  at: [/result/bindings/*/json, /result/resources/bindings/*/json]
+  flaw: "null"
+  why: A JSON binding can be any value.
+  source: Wrangler, which uploads every variable that is not a string as one
+- operation: "GET */workers/scripts/{}/settings"
+  side: answer
+  at: [/result/placement/mode]
+  flaw: missing
+  why: A Worker without placement reads an empty object.
+  source: Recorded responses of the Workers API
+- operation: "PUT */cfd_tunnel/{}/configurations"
+  side: request
+  at: [/body/config/warp-routing]
+  flaw: readonly
+  why: An update repeats this deprecated setting if the configuration has it.
+  source: Cloudflare's Go SDK v0, whose TunnelConfiguration sends it
+- operation: "PUT */bot_management"
+  side: request
+  at: [
+    /body/fight_mode, /body/optimize_wordpress, /body/sbfm_definitely_automated, /body/sbfm_likely_automated,
+    /body/sbfm_static_resource_protection, /body/sbfm_verified_bots, /body/auto_update_model, /body/bm_cookie_enabled,
+    /body/suppress_session_score,
+    ]
+  flaw: unknown
+  why: The document has a body for each plan. A spec can mix them, and kflare leaves the refusal to Cloudflare.
+  source: The document, which has each of these fields in one of the bodies
+- operation: "*/pagerules*"
+  side: answer
+  at: [/result/targets/*/constraint/value, /result/*/targets/*/constraint/value]
+  flaw: form
+  why: The document's pattern has no wildcard at the end of a host, as in example.com*.
+  source: Cloudflare's documentation of wildcards in Page Rules

@@ -4,7 +4,7 @@
 //! `testing/clients` has one program per SDK, and each runs the same test cases. This module runs the programs and
 //! checks their results. `program` installs them, and `scene` sets up the API that they call.
 
-pub(crate) mod program;
+mod program;
 mod scene;
 
 use std::path::{Path, PathBuf};

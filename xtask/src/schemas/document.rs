@@ -2,7 +2,6 @@
 //! An unknown keyword is an error, so that no constraint is lost silently.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use anyhow::{Context as _, bail};
 use serde_json::{Map, Value, json};
@@ -11,75 +10,85 @@ use super::facts::{Facts, REFERENCE};
 use super::operations::{self, Operation};
 
 /// Keywords that say something about a value.
-const KEPT: [&str; 12] = [
+const KEPT: [&str; 17] = [
     "enum",
+    "exclusiveMinimum",
     "format",
     "maxItems",
     "maxLength",
+    "maxProperties",
     "maximum",
     "minItems",
     "minLength",
+    "minProperties",
     "minimum",
+    "multipleOf",
     "pattern",
     "readOnly",
     "required",
+    "uniqueItems",
     "writeOnly",
 ];
 /// Keywords that hold a schema, or a list of them.
-const NESTED: [&str; 5] = ["additionalProperties", "allOf", "anyOf", "items", "oneOf"];
+const NESTED: [&str; 6] = ["additionalProperties", "allOf", "anyOf", "items", "not", "oneOf"];
 /// What people read, and what says nothing about a value that is there.
 const PROSE: [&str; 8] =
     ["default", "deprecated", "description", "discriminator", "example", "examples", "externalDocs", "title"];
 /// Where the document keeps its schemas.
 const COMPONENTS: &str = "#/components/schemas/";
-/// Parts of the routes that are checked against the SDK alone, which is two years newer than the document.
-const OUTDATED: [&str; 9] = [
-    "/settings/{}",
-    "/dnssec",
-    "/dns_settings",
-    "/ssl/",
-    "/bot_management",
-    "/email/",
-    "/pages/",
-    "/accounts/{}/rulesets/",
-    "POST /accounts/{}/rulesets",
-];
+/// Formats that the sandbox does not check, because the type says as much or no request of kflare has them.
+const UNCHECKED_FORMATS: [&str; 4] = ["byte", "float", "uri-reference", "url-encoded-date-time"];
+/// The schema for an error that belongs to no operation, such as an unknown route.
+const ANY_REFUSAL: &str = "iam_api-response-common-failure";
+/// A longer chain of references is taken for a cycle.
+const REFERENCES_MAX: usize = 8;
 
-pub(super) fn facts(file: &Path) -> anyhow::Result<Facts> {
-    let text = std::fs::read(file).with_context(|| format!("could not read {}", file.display()))?;
-    let document: Value = serde_json::from_slice(&text).context("the document is no JSON")?;
+pub(super) fn facts(document: &Value, source: String) -> anyhow::Result<Facts> {
     if !document["openapi"].as_str().is_some_and(|version| version.starts_with("3.0")) {
         bail!("the document is no OpenAPI 3.0");
     }
-    let mut schemas = BTreeMap::new();
-    for (name, schema) in members(&document["components"]["schemas"])? {
-        schemas.insert(name.clone(), schema);
-    }
-    let mut operations = BTreeMap::new();
-    let mut met = BTreeMap::new();
-    for operation in operations::operations().filter(|it| !OUTDATED.iter().any(|part| it.name.contains(part)))
-    {
-        match find(&document, &operation)? {
+    let schemas =
+        members(&document["components"]["schemas"])?.map(|(name, schema)| (name.clone(), schema)).collect();
+    let (mut operations, mut met) = (BTreeMap::new(), BTreeMap::new());
+    for operation in operations::operations() {
+        match find(document, &operation)? {
             Some(found) => {
-                let facts = operation_facts(found, &operation).with_context(|| operation.name.to_owned())?;
+                let facts = operation_facts(&found, &operation).with_context(|| operation.name.to_owned())?;
                 collect(&facts, &schemas, &mut met)?;
                 operations.insert(operation.name.to_owned(), facts);
             }
             None => println!("{}: not in the document", operation.name),
         }
     }
-    let name = file.file_stem().map(|stem| stem.to_string_lossy().into_owned()).unwrap_or_default();
-    Ok(Facts::new(format!("OpenAPI document {name}"), operations, met))
+    let refusal = json!({ "$ref": format!("{REFERENCE}{ANY_REFUSAL}") });
+    collect(&refusal, &schemas, &mut met)?;
+    met.insert("refusal".to_owned(), refusal);
+    Ok(Facts::new(source, operations, met))
 }
 
 /// The operation and what all operations of its path have.
 struct Found<'a> {
+    document: &'a Value,
     operation: &'a Value,
     shared: &'a Value,
 }
 
+impl<'a> Found<'a> {
+    /// A parameter, request body or response, which may be a reference to a shared one.
+    fn resolve(&self, mut value: &'a Value) -> anyhow::Result<&'a Value> {
+        for _ in 0..REFERENCES_MAX {
+            let Some(reference) = value["$ref"].as_str() else { return Ok(value) };
+            let target = reference.strip_prefix('#').and_then(|pointer| self.document.pointer(pointer));
+            value = target.with_context(|| format!("the document does not have {reference}"))?;
+        }
+        bail!("{value} is part of a cycle of references")
+    }
+}
+
 fn find<'a>(document: &'a Value, wanted: &Operation) -> anyhow::Result<Option<Found<'a>>> {
     let (method, path) = wanted.name.split_once(' ').context("an operation is a method and a path")?;
+    // The document keeps an older schema for the applications of a zone. Cloudflare's SDKs have one type for both.
+    let path = path.replace("/zones/{}/access/apps", "/accounts/{}/access/apps");
     let fits = |template: &str| {
         let mut segments = template.split('/').zip(path.split('/'));
         template.split('/').count() == path.split('/').count()
@@ -87,26 +96,34 @@ fn find<'a>(document: &'a Value, wanted: &Operation) -> anyhow::Result<Option<Fo
     };
     for (template, item) in members(&document["paths"])? {
         if fits(template) && !item[method.to_lowercase()].is_null() {
-            return Ok(Some(Found { operation: &item[method.to_lowercase()], shared: &item["parameters"] }));
+            return Ok(Some(Found {
+                document,
+                operation: &item[method.to_lowercase()],
+                shared: &item["parameters"],
+            }));
         }
     }
     Ok(None)
 }
 
-fn operation_facts(found: Found<'_>, operation: &Operation) -> anyhow::Result<Value> {
+fn operation_facts(found: &Found<'_>, operation: &Operation) -> anyhow::Result<Value> {
     let mut answers = Map::new();
     for (status, answer) in members(&found.operation["responses"])? {
-        let content = &answer["content"];
-        let schema = [&content["application/json"]["schema"], &content["text/plain"]["schema"]];
-        if let Some(schema) = schema.into_iter().find(|schema| !schema.is_null()) {
-            let status = status.to_lowercase();
-            let schema = if status.starts_with('4') { refusal(schema) } else { schema };
-            answers.insert(status, clean(schema)?);
-        }
+        let content = &found.resolve(answer)?["content"];
+        let schemas = [&content["application/json"]["schema"], &content["text/plain"]["schema"]];
+        let status = status.to_lowercase();
+        let schema = match schemas.into_iter().find(|schema| !schema.is_null()) {
+            Some(schema) if status.starts_with('4') => clean(refusal(schema))?,
+            Some(schema) => clean(schema)?,
+            // A download, or a response without a body.
+            None if status.starts_with('2') => json!({}),
+            None => continue,
+        };
+        answers.insert(status, schema);
     }
     let mut facts = json!({ "answers": answers });
     if operation.is_asked {
-        facts["request"] = request_facts(&found)?;
+        facts["request"] = request_facts(found)?;
     }
     Ok(facts)
 }
@@ -116,6 +133,7 @@ fn request_facts(found: &Found<'_>) -> anyhow::Result<Value> {
     let (mut path, mut query, mut required) = (Vec::new(), Map::new(), Vec::new());
     let parameters = [&found.operation["parameters"], found.shared];
     for parameter in parameters.into_iter().filter_map(Value::as_array).flatten() {
+        let parameter = found.resolve(parameter)?;
         let name = parameter["name"].as_str().context("a parameter without a name")?;
         let schema = clean(&parameter["schema"])?;
         match parameter["in"].as_str() {
@@ -124,6 +142,8 @@ fn request_facts(found: &Found<'_>) -> anyhow::Result<Value> {
                 query.insert(name.to_owned(), schema);
                 required.extend((parameter["required"] == true).then(|| name.to_owned()));
             }
+            // The sandbox checks the few headers that kflare sends.
+            Some("header") => {}
             other => bail!("the parameter {name} is in {other:?}"),
         }
     }
@@ -139,7 +159,7 @@ fn request_facts(found: &Found<'_>) -> anyhow::Result<Value> {
         let schema = json!({ "type": "object", "properties": query, "required": required });
         request.insert("query".to_owned(), schema);
     }
-    let body = &found.operation["requestBody"];
+    let body = found.resolve(&found.operation["requestBody"])?;
     let schema = &body["content"]["application/json"]["schema"];
     if !schema.is_null() {
         request.insert("body".to_owned(), clean(schema)?);
@@ -186,6 +206,9 @@ fn clean(schema: &Value) -> anyhow::Result<Value> {
     let mut facts = Map::new();
     for (keyword, value) in members(schema)? {
         let keyword = keyword.as_str();
+        if keyword == "format" && UNCHECKED_FORMATS.iter().any(|format| value == format) {
+            continue;
+        }
         if KEPT.contains(&keyword) || keyword == "type" {
             facts.insert(keyword.to_owned(), value.clone());
         } else if NESTED.contains(&keyword) {
@@ -200,11 +223,6 @@ fn clean(schema: &Value) -> anyhow::Result<Value> {
             let name = value.as_str().and_then(|path| path.strip_prefix(COMPONENTS));
             let name = name.with_context(|| format!("{value} is no schema of the document"))?;
             facts.insert(keyword.to_owned(), json!(format!("{REFERENCE}{name}")));
-        } else if keyword == "uniqueItems" {
-            // Said of objects alone, where it means nothing.
-            if schema["type"] != "object" {
-                bail!("uniqueItems of a {}", schema["type"]);
-            }
         } else if keyword != "nullable" && !keyword.starts_with("x-") && !PROSE.contains(&keyword) {
             bail!("the keyword {keyword} is new");
         }
@@ -230,4 +248,43 @@ fn clean_nested(value: &Value) -> anyhow::Result<Value> {
 
 fn members(value: &Value) -> anyhow::Result<impl Iterator<Item = (&String, &Value)>> {
     Ok(value.as_object().with_context(|| format!("{value} is no object"))?.iter())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A document whose one operation has only references to shared parts.
+    fn document(schema: &Value) -> Value {
+        let content = json!({ "content": { "application/json": { "schema": schema } } });
+        json!({
+            "openapi": "3.0.3",
+            "paths": { "/zones": { "post": {
+                "parameters": [{ "$ref": "#/components/parameters/page" }],
+                "requestBody": { "$ref": "#/components/requestBodies/zone" },
+                "responses": { "200": { "$ref": "#/components/responses/zone" } },
+            } } },
+            "components": {
+                "parameters": { "page": { "name": "page", "in": "query", "schema": { "type": "integer" } } },
+                "requestBodies": { "zone": content },
+                "responses": { "zone": content },
+                "schemas": { ANY_REFUSAL: {} },
+            },
+        })
+    }
+
+    #[test]
+    fn references_to_parameters_bodies_and_responses_are_resolved() {
+        let schema = json!({ "minProperties": 1, "not": { "required": ["id"] } });
+        let text = facts(&document(&schema), String::new()).unwrap().text();
+        let operation = serde_json::from_str::<Value>(&text).unwrap()["operations"]["POST /zones"].take();
+        assert_eq!([&operation["answers"]["200"], &operation["request"]["body"]], [&schema; 2]);
+        assert_eq!(operation["request"]["query"]["properties"]["page"]["type"], "integer");
+    }
+
+    #[test]
+    fn an_unknown_keyword_is_an_error() {
+        let error = facts(&document(&json!({ "const": 1 })), String::new()).err().unwrap();
+        assert_eq!(format!("{error:#}"), "POST /zones: the keyword const is new");
+    }
 }

@@ -1,14 +1,14 @@
 //! Writes the extracted API schemas, sorted and with one operation or schema per line, so that an API change gives a
-//! readable diff. Schemas that no operation references are omitted.
+//! readable diff.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
 /// How a schema names another: below `schemas` of the same file.
 pub(super) const REFERENCE: &str = "#/schemas/";
 
-/// What one source says.
+/// The schemas of the operations, and the named schemas that those refer to.
 pub(super) struct Facts {
     source: String,
     operations: BTreeMap<String, Value>,
@@ -16,17 +16,11 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    /// Keeps of the schemas what the operations reach.
     pub(super) fn new(
         source: String,
         operations: BTreeMap<String, Value>,
-        mut schemas: BTreeMap<String, Value>,
+        schemas: BTreeMap<String, Value>,
     ) -> Self {
-        let mut reached = BTreeSet::new();
-        for operation in operations.values() {
-            reach(operation, &schemas, &mut reached);
-        }
-        schemas.retain(|name, _| reached.contains(name));
         Self { source, operations, schemas }
     }
 
@@ -61,22 +55,5 @@ fn sorted(value: &Value) -> Value {
         }
         Value::Array(items) => Value::Array(items.iter().map(sorted).collect()),
         other => other.clone(),
-    }
-}
-
-fn reach(value: &Value, schemas: &BTreeMap<String, Value>, reached: &mut BTreeSet<String>) {
-    match value {
-        Value::Object(members) => {
-            let named = members.get("$ref").and_then(Value::as_str);
-            if let Some(name) = named.and_then(|path| path.strip_prefix(REFERENCE))
-                && reached.insert(name.to_owned())
-                && let Some(schema) = schemas.get(name)
-            {
-                reach(schema, schemas, reached);
-            }
-            members.values().for_each(|member| reach(member, schemas, reached));
-        }
-        Value::Array(items) => items.iter().for_each(|item| reach(item, schemas, reached)),
-        _ => {}
     }
 }

@@ -1,61 +1,50 @@
 //! `cargo xtask schemas`: extracts the schemas of the Cloudflare API operations that the sandbox implements.
 //!
-//! The sources are Cloudflare's OpenAPI document, which the caller provides, and the types of the pinned TypeScript
-//! SDK. Only names, types, required fields, enumerations and limits are kept. The sandbox validates requests and
-//! responses against these schemas in tests.
+//! The source is Cloudflare's OpenAPI document, which the caller provides. Only names, types, required fields,
+//! enumerations and limits are kept. The sandbox validates requests and responses against these schemas in tests.
 
 mod document;
 mod facts;
 mod operations;
-mod sdk;
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, bail};
-
-use self::facts::Facts;
+use anyhow::{Context as _, ensure};
 
 /// Where the facts are committed.
-const HOME: &str = "crates/sandbox/schemas";
+const FILE: &str = "crates/sandbox/schemas/document.json";
 
 /// Command-line options.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Options {
-    /// Update the schemas from this Cloudflare OpenAPI document (JSON)
-    #[arg(long, value_name = "FILE", required_unless_present = "sdk")]
-    from: Option<PathBuf>,
-    /// Update the schemas from the TypeScript SDK pinned in testing/clients; needs node and npm
+    /// Cloudflare's OpenAPI document (JSON)
+    #[arg(long, value_name = "FILE")]
+    from: PathBuf,
+    /// The commit of cloudflare/api-schemas that the document is from
     #[arg(long)]
-    sdk: bool,
+    commit: String,
     /// Do not write; fail if the committed schemas are out of date
     #[arg(long)]
     check: bool,
 }
 
-/// Writes what was asked for, or compares it with what is there.
+/// Writes the schemas, or compares them with the committed ones.
 pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
-    if let Some(file) = &options.from {
-        put(root, "document.json", &document::facts(file)?, options.check)?;
-    }
-    if options.sdk {
-        put(root, "sdk.json", &sdk::facts(root)?, options.check)?;
-    }
-    Ok(())
-}
-
-fn put(root: &Path, name: &str, facts: &Facts, check: bool) -> anyhow::Result<()> {
-    let path = root.join(HOME).join(name);
-    if check {
-        let there = std::fs::read_to_string(&path);
-        if there.with_context(|| format!("could not read {}", path.display()))? != facts.text() {
-            bail!(
-                "{HOME}/{name} is not what its source says: renew it with cargo xtask schemas, and read the diff"
-            );
-        }
-        println!("{HOME}/{name} is fresh: {}", facts.summary());
+    let from = options.from.display();
+    let text = std::fs::read(&options.from).with_context(|| format!("could not read {from}"))?;
+    let document = serde_json::from_slice(&text).with_context(|| format!("{from} is not JSON"))?;
+    let facts = document::facts(&document, format!("cloudflare/api-schemas at {}", options.commit))?;
+    let path = root.join(FILE);
+    if options.check {
+        let committed = std::fs::read_to_string(&path).with_context(|| format!("could not read {FILE}"))?;
+        ensure!(
+            committed == facts.text(),
+            "{FILE} is out of date: run this command without --check, and read the diff"
+        );
+        println!("{FILE} is up to date: {}", facts.summary());
         return Ok(());
     }
-    std::fs::write(&path, facts.text()).with_context(|| format!("could not write {}", path.display()))?;
-    println!("{HOME}/{name}: {}", facts.summary());
+    std::fs::write(&path, facts.text()).with_context(|| format!("could not write {FILE}"))?;
+    println!("{FILE}: {}", facts.summary());
     Ok(())
 }

@@ -33,6 +33,8 @@ const NOT_ASKED: &[&str] = &[
     "PUT /accounts/{}/tokens/{}/value",
     "GET /accounts/{}/dns_records/usage",
     "PUT /zones/{}/activation_check",
+    "GET /zones/{}/settings",
+    "PATCH /zones/{}/settings",
     "GET /zones/{}/hold",
     "POST /zones/{}/hold",
     "PATCH /zones/{}/hold",

@@ -200,7 +200,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "contentType",
             wire: "/action_parameters/content_type",
-            unset: WhenUnset::Required,
+            unset: WhenUnset::Default("\"text/html\""),
             initial: None,
             immutable: false,
             own_call: None,

@@ -41,7 +41,7 @@ pub(crate) static KIND: Kind = Kind {
         update: Update::Patch,
         upsert: false,
         batch: None,
-        list: Some(Paging::Single),
+        list: Some(Paging::Pages(1000)),
         read_by_list: false,
         headers: &[],
         lookup: &[],

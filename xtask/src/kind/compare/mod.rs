@@ -82,12 +82,18 @@ impl Comparison<'_> {
     fn other_routes(&mut self) -> Result<()> {
         let (table, routes) = (self.table, &self.table.routes);
         let usage = routes.batch.as_ref().and_then(|batch| batch.usage.as_ref());
+        // Such a secret cannot be read, and the path rotates it.
+        let is_issued_once = table.issued.as_ref().is_some_and(|issued| issued.once.is_some());
         let fixed = [
             ("routes.batch", "POST", routes.batch.as_ref().map(|batch| &batch.path)),
             ("routes.batch.usage", "GET", usage.map(|usage| &usage.path)),
             ("routes.before_delete", "DELETE", routes.before_delete.as_ref().map(|call| &call.path)),
             ("secret.verify", "GET", table.secret.as_ref().map(|secret| &secret.verify)),
-            ("issued.path", "GET", table.issued.as_ref().map(|issued| &issued.path)),
+            (
+                "issued.path",
+                if is_issued_once { "POST" } else { "GET" },
+                table.issued.as_ref().map(|issued| &issued.path),
+            ),
         ];
         for (place, method, path) in fixed {
             path.map(|path| self.route(place, method, path)).transpose()?;

@@ -1,10 +1,8 @@
 //! Loads the request and response schemas of each Cloudflare API operation from `crates/sandbox/schemas`.
 //!
-//! `cargo xtask schemas` generates those files from two sources: Cloudflare's OpenAPI document and the types of its
-//! SDK. A value must match both sources, and a field counts as known if either source declares it.
+//! `cargo xtask schemas` extracts them from Cloudflare's OpenAPI document.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::sync::LazyLock;
 
 use serde::Deserialize;
@@ -12,29 +10,7 @@ use serde_json::Value;
 
 use super::schema::{Id, Kind, Schemas, Written};
 
-/// Who says it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(super) enum Source {
-    /// The API's OpenAPI document of August 2024.
-    Document,
-    /// The types of the TypeScript SDK, of 2026.
-    Sdk,
-}
-
-impl fmt::Display for Source {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Document => "document",
-            Self::Sdk => "sdk",
-        })
-    }
-}
-
-const FILES: [(Source, &str); 2] = [
-    (Source::Document, include_str!("../../../schemas/document.json")),
-    (Source::Sdk, include_str!("../../../schemas/sdk.json")),
-];
+const DOCUMENT: &str = include_str!("../../../schemas/document.json");
 /// The schema of what any operation may answer that refuses.
 const REFUSAL: &str = "refusal";
 
@@ -51,10 +27,10 @@ pub(super) enum Unusable {
 
 /// The facts of all operations, compiled once for the process.
 pub(super) static FACTS: LazyLock<Facts> = LazyLock::new(|| {
-    Facts::read(&FILES).unwrap_or_else(|error| panic!("crates/sandbox/schemas cannot be used: {error}"))
+    Facts::read(DOCUMENT).unwrap_or_else(|error| panic!("crates/sandbox/schemas cannot be used: {error}"))
 });
 
-/// What one source says of one operation.
+/// What the document says of one operation.
 #[derive(Debug)]
 pub(super) struct Operation {
     /// By status or class of statuses.
@@ -102,38 +78,36 @@ struct WrittenRequest {
 #[derive(Debug, Default)]
 pub(super) struct Facts {
     pub(super) schemas: Schemas,
-    operations: BTreeMap<String, Vec<Operation>>,
-    refusal: Vec<Id>,
+    operations: BTreeMap<String, Operation>,
+    refusal: Option<Id>,
 }
 
 impl Facts {
-    pub(super) fn read(files: &[(Source, &str)]) -> Result<Self, Unusable> {
+    fn read(text: &str) -> Result<Self, Unusable> {
         let mut facts = Self::default();
-        for (source, text) in files {
-            let written: WrittenFacts = serde_json::from_str(text)?;
-            for (name, schema) in written.schemas {
-                let id = facts.schemas.add(*source, schema)?;
-                if name == REFUSAL {
-                    facts.refusal.push(id);
-                }
-                facts.schemas.name(*source, name, id);
+        let written: WrittenFacts = serde_json::from_str(text)?;
+        for (name, schema) in written.schemas {
+            let id = facts.schemas.add(schema)?;
+            if name == REFUSAL {
+                facts.refusal = Some(id);
             }
-            for (name, operation) in written.operations {
-                let operation = facts.add(*source, operation)?;
-                facts.operations.entry(name).or_default().push(operation);
-            }
+            facts.schemas.name(name, id);
+        }
+        for (name, operation) in written.operations {
+            let operation = facts.add(operation)?;
+            facts.operations.insert(name, operation);
         }
         facts.schemas.link()?;
         Ok(facts)
     }
 
-    fn add(&mut self, source: Source, written: WrittenOperation) -> Result<Operation, Unusable> {
+    fn add(&mut self, written: WrittenOperation) -> Result<Operation, Unusable> {
         let schemas = &mut self.schemas;
         let mut answers = BTreeMap::new();
         for (status, schema) in written.answers {
-            answers.insert(status, schemas.add(source, schema)?);
+            answers.insert(status, schemas.add(schema)?);
         }
-        let mut add = |part: Option<Written>| part.map(|part| schemas.add(source, part)).transpose();
+        let mut add = |part: Option<Written>| part.map(|part| schemas.add(part)).transpose();
         let request = match written.request {
             None => None,
             Some(request) => Some(Request {
@@ -146,20 +120,18 @@ impl Facts {
         Ok(Operation { answers, request })
     }
 
-    /// What the sources say of an operation; empty when none knows it.
-    pub(super) fn operation(&self, name: &str) -> Vec<&Operation> {
-        self.operations.get(name).into_iter().flatten().collect()
+    pub(super) fn operation(&self, name: &str) -> Option<&Operation> {
+        self.operations.get(name)
     }
 
     #[cfg(test)]
-    pub(super) fn operations(&self) -> BTreeMap<String, bool> {
-        let is_asked = |sources: &Vec<Operation>| sources.iter().any(|source| source.request.is_some());
-        self.operations.iter().map(|(name, sources)| (name.clone(), is_asked(sources))).collect()
+    pub(super) fn operations(&self) -> impl Iterator<Item = &String> {
+        self.operations.keys()
     }
 
     /// What a refusal must be when nothing else is known of it.
-    pub(super) fn refusal(&self) -> Vec<Id> {
-        self.refusal.clone()
+    pub(super) fn refusal(&self) -> Option<Id> {
+        self.refusal
     }
 
     /// A query parameter as a value of the type that it has in these schemas.
@@ -173,6 +145,10 @@ impl Facts {
             .into_iter()
             .flat_map(|id| self.schemas.get(id).types.iter().copied())
             .collect();
+        // A list is sent by repeating its parameter.
+        if kinds.contains(&Kind::Array) {
+            return Value::from([text]);
+        }
         let is_text = kinds.is_empty() || kinds.contains(&Kind::String);
         let parsed = serde_json::from_str(text).ok().filter(|_| !is_text);
         parsed.unwrap_or_else(|| Value::from(text))

@@ -1,13 +1,14 @@
 //! Validates a JSON value against all Cloudflare API schemas that apply to it.
 //!
-//! It walks the schemas from the OpenAPI document and from the SDK together, following references and selecting the
-//! matching alternative, because no single schema lists all the fields of an object.
+//! It follows references and selects the matching alternative, because no single schema lists all the fields of an object.
+
+use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
 use super::api_schemas::FACTS;
-use super::schema::{Branch, Id, Kind, Schema};
-use super::violation::{Place, SchemaViolation, Side, ViolationKind, says};
+use super::schema::{Branch, Choice, Id, Kind, Schema};
+use super::violation::{Place, SchemaViolation, Side, ViolationKind};
 
 /// A walk. What it finds is in `found`.
 #[derive(Debug)]
@@ -87,15 +88,14 @@ impl<'a> Check<'a> {
         let mut at = 0;
         while let Some(part) = parts.get(at).copied() {
             let schema = FACTS.schemas.get(part);
-            for branches in &schema.choices {
-                match self.choose(value, branches, schema) {
-                    Some(branch) => {
-                        let more = FACTS.schemas.parts(&[branch]).into_iter();
-                        let new: Vec<Id> = more.filter(|id| !parts.contains(id)).collect();
-                        parts.extend(new);
-                    }
-                    None => strange.push(part),
+            for choice in &schema.choices {
+                let chosen = self.choose(value, choice);
+                if chosen.is_empty() {
+                    strange.push(part);
                 }
+                let more = FACTS.schemas.parts(&chosen).into_iter();
+                let new: Vec<Id> = more.filter(|id| !parts.contains(id)).collect();
+                parts.extend(new);
             }
             at += 1;
         }
@@ -103,58 +103,91 @@ impl<'a> Check<'a> {
         parts
     }
 
-    /// The branch that fits, else the one from which the value differs least.
-    fn choose(&mut self, value: &Value, branches: &[Branch], schema: &Schema) -> Option<Id> {
-        let fitting: Vec<&Branch> =
-            branches.iter().filter(|branch| branch.contradiction(value).is_none()).collect();
-        let Some(first) = fitting.first() else {
-            let name = branches.iter().find_map(|branch| branch.contradiction(value))?;
-            let got = value.get(name).unwrap_or(&Value::Null);
-            let expected = says(schema.source, "the value of one of the alternatives");
-            self.below(name, |check| check.note(ViolationKind::Enum, expected, got));
-            return None;
-        };
-        if fitting.len() == 1 {
-            return Some(first.schema);
+    /// The branch from which the value differs least and, if the choice combines them, the others that fit.
+    fn choose(&mut self, value: &Value, choice: &Choice) -> Vec<Id> {
+        let is_possible = |branch: &&Branch| branch.contradiction(value).is_none();
+        let possible = Vec::from_iter(choice.branches.iter().filter(is_possible).map(|branch| branch.schema));
+        if possible.is_empty()
+            && let Some(name) = choice.branches.iter().find_map(|branch| branch.contradiction(value))
+        {
+            self.below(name, |check| {
+                check.note(ViolationKind::Enum, "the value of one of the alternatives", &value[name])
+            });
         }
-        let violations = |branch: &&&Branch| {
-            let mut trial = Check::new(self.operation, self.side);
-            trial.value(value, &[branch.schema]);
-            trial.found.len()
-        };
-        fitting.iter().min_by_key(violations).map(|branch| branch.schema)
+        if possible.len() < 2 {
+            return possible;
+        }
+        let mut trials =
+            Vec::from_iter(possible.into_iter().map(|schema| (schema, self.trial(value, schema))));
+        // A branch for another type, such as null, has only one violation, but is the least likely to be meant.
+        trials.sort_by_key(|(_, found)| {
+            (found.iter().any(|violation| violation.pointer.is_empty()), found.len())
+        });
+        let others = trials[1..].iter().filter(|(_, found)| choice.combines && only_unknown(found));
+        trials[..1].iter().chain(others).map(|(schema, _)| *schema).collect()
+    }
+
+    /// The violations of one schema, with pointers that begin at the value.
+    fn trial(&self, value: &Value, schema: Id) -> Vec<SchemaViolation> {
+        let mut trial = Check::new(self.operation, self.side);
+        trial.value(value, &[schema]);
+        trial.found
     }
 
     /// What one schema says of the value itself.
     fn own(&mut self, value: &Value, schema: &Schema) {
-        let says = |what: String| says(schema.source, what);
         if !schema.types.is_empty() && !schema.types.iter().any(|kind| kind.fits(value)) {
             let types: Vec<&str> = schema.types.iter().copied().map(Kind::name).collect();
             let flaw = if value.is_null() { ViolationKind::Null } else { ViolationKind::Type };
-            return self.note(flaw, says(types.join(" or ")), value);
+            return self.note(flaw, types.join(" or "), value);
         }
         if let Some(values) = &schema.values
             && !values.contains(value)
         {
             let flaw = if value.is_null() { ViolationKind::Null } else { ViolationKind::Enum };
             let values: Vec<String> = values.iter().map(Value::to_string).collect();
-            return self.note(flaw, says(format!("one of {}", values.join(", "))), value);
+            return self.note(flaw, format!("one of {}", values.join(", ")), value);
         }
         if let Some(number) = value.as_f64() {
-            self.bound(number, schema.range, schema, "", value);
+            self.number(number, schema, value);
         }
         if let Some(text) = value.as_str() {
-            self.bound(text.chars().count(), schema.length, schema, " characters", value);
+            self.bound(text.chars().count(), schema.length, " characters", value);
             let pattern = schema.pattern.as_ref().filter(|pattern| !pattern.is_match(text));
             if let Some(pattern) = pattern {
-                self.note(ViolationKind::Form, says(format!("a match for {pattern}")), value);
+                self.note(ViolationKind::Form, format!("a match for {pattern}"), value);
             }
             if let Some(format) = schema.format.filter(|format| !format.fits(text)) {
-                self.note(ViolationKind::Form, says(format!("a {}", format.name())), value);
+                self.note(ViolationKind::Form, format!("a {}", format.name()), value);
             }
         }
         if let Some(items) = value.as_array() {
-            self.bound(items.len(), schema.count, schema, " items", value);
+            self.bound(items.len(), schema.count, " items", value);
+            if schema.has_unique_items
+                && BTreeSet::from_iter(items.iter().map(Value::to_string)).len() < items.len()
+            {
+                self.note(ViolationKind::Form, "no item twice", value);
+            }
+        }
+        if let Some(members) = value.as_object() {
+            self.bound(members.len(), schema.members, " members", value);
+        }
+        if schema.not.is_some_and(|not| only_unknown(&self.trial(value, not))) {
+            self.note(ViolationKind::Form, "no value that the schema excludes", value);
+        }
+    }
+
+    fn number(&mut self, number: f64, schema: &Schema, value: &Value) {
+        /// 0.07 / 0.01 is not exactly 7.
+        const ROUNDING: f64 = 1e-6;
+        self.bound(number, schema.range, "", value);
+        if schema.excludes_minimum && schema.range.0 == Some(number) {
+            self.note(ViolationKind::Bound, format!("more than {number}"), value);
+        }
+        if let Some(step) = schema.multiple_of
+            && (number / step - (number / step).round()).abs() > ROUNDING
+        {
+            self.note(ViolationKind::Form, format!("a multiple of {step}"), value);
         }
     }
 
@@ -162,15 +195,14 @@ impl<'a> Check<'a> {
         &mut self,
         size: T,
         (least, most): (Option<T>, Option<T>),
-        schema: &Schema,
         unit: &str,
         value: &Value,
     ) {
         if let Some(least) = least.filter(|least| size < *least) {
-            self.note(ViolationKind::Bound, says(schema.source, format!("at least {least}{unit}")), value);
+            self.note(ViolationKind::Bound, format!("at least {least}{unit}"), value);
         }
         if let Some(most) = most.filter(|most| size > *most) {
-            self.note(ViolationKind::Bound, says(schema.source, format!("at most {most}{unit}")), value);
+            self.note(ViolationKind::Bound, format!("at most {most}{unit}"), value);
         }
     }
 
@@ -185,8 +217,7 @@ impl<'a> Check<'a> {
                     if is_request { schema.is_read_only } else { schema.is_write_only }
                 });
                 if !is_elsewhere {
-                    let expected = says(schema.source, "the field");
-                    self.below(name, |check| check.note(ViolationKind::Missing, expected, "nothing"));
+                    self.below(name, |check| check.note(ViolationKind::Missing, "the field", "nothing"));
                 }
             }
         }
@@ -210,16 +241,19 @@ impl<'a> Check<'a> {
                 }
                 continue;
             }
-            let readers = FACTS.schemas.parts(&schemas);
-            let reader =
-                readers.into_iter().map(|id| FACTS.schemas.get(id)).find(|schema| schema.is_read_only);
-            if let Some(schema) = reader.filter(|_| is_request) {
-                let expected = says(schema.source, "no read-only field");
-                self.below(name, |check| check.note(ViolationKind::ReadOnly, expected, value));
+            if is_request
+                && FACTS.schemas.parts(&schemas).into_iter().any(|id| FACTS.schemas.get(id).is_read_only)
+            {
+                self.below(name, |check| check.note(ViolationKind::ReadOnly, "no read-only field", value));
             }
             self.below(name, |check| check.value(value, &schemas));
         }
     }
+}
+
+/// Whether a value fits a schema that lists only some of its fields.
+fn only_unknown(found: &[SchemaViolation]) -> bool {
+    found.iter().all(|violation| violation.flaw == ViolationKind::Unknown)
 }
 
 /// What the schemas say of a field.

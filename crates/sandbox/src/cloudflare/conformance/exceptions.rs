@@ -6,7 +6,6 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use super::api_schemas::Source;
 use super::violation::{SchemaViolation, Side, ViolationKind};
 
 /// One difference between the facts and what the API really does.
@@ -27,9 +26,6 @@ pub(super) struct Exception {
     /// The value alone that is right, where others would be wrong.
     #[serde(default)]
     got: Option<String>,
-    /// Whose facts are wrong, where it matters.
-    #[serde(default)]
-    facts: Option<Source>,
     /// Why it is right.
     #[serde(rename = "why")]
     _why: String,
@@ -57,12 +53,10 @@ impl Exception {
             Side::Request => Half::Request,
             Side::Answer(_) => Half::Answer,
         };
-        let is_source = |source: Source| violation.expected.ends_with(&format!("[{source}]"));
         self.side == side
             && self.flaw == violation.flaw
             && self.of.as_ref().is_none_or(|of| violation.of.as_ref() == Some(of))
             && self.got.as_ref().is_none_or(|got| *got == violation.got)
-            && self.facts.is_none_or(is_source)
             && is_like(&self.operation, &violation.operation)
             && self.at.iter().any(|at| is_at(at, &violation.pointer))
     }

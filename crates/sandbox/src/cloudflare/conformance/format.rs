@@ -15,9 +15,11 @@ const LABEL_MAX: usize = 63;
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Format {
     DateTime,
+    Email,
     Hostname,
     Ipv4,
     Ipv6,
+    Uri,
     Uuid,
 }
 
@@ -25,9 +27,11 @@ impl Format {
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::DateTime => "date-time",
+            Self::Email => "email",
             Self::Hostname => "hostname",
             Self::Ipv4 => "ipv4",
             Self::Ipv6 => "ipv6",
+            Self::Uri => "uri",
             Self::Uuid => "uuid",
         }
     }
@@ -35,9 +39,13 @@ impl Format {
     pub(super) fn fits(self, text: &str) -> bool {
         match self {
             Self::DateTime => text.contains('T') && text.parse::<Timestamp>().is_ok(),
+            Self::Email => {
+                text.rsplit_once('@').is_some_and(|(user, host)| !user.is_empty() && !host.is_empty())
+            }
             Self::Hostname => is_hostname(text),
             Self::Ipv4 => text.parse::<Ipv4Addr>().is_ok(),
             Self::Ipv6 => text.parse::<Ipv6Addr>().is_ok(),
+            Self::Uri => text.split_once(':').is_some_and(|(scheme, _)| is_hostname(scheme)),
             Self::Uuid => route::is_uuid(text),
         }
     }

@@ -93,10 +93,10 @@ impl SchemaChecker {
     }
 }
 
-/// The operations that there are facts of, and whether kflare may send such requests.
+/// The operations that have schemas.
 #[cfg(test)]
-pub(super) fn known_operations() -> std::collections::BTreeMap<String, bool> {
-    FACTS.operations()
+pub(super) fn known_operations() -> BTreeSet<String> {
+    FACTS.operations().cloned().collect()
 }
 
 /// Method and template, with `{}` for each identifier: the name of an operation in the facts.
@@ -113,10 +113,9 @@ fn is_ours(arrived: &Arrived) -> bool {
 
 /// What is wrong with an answer. One that no operation gave (a path that there is not) must be a refusal.
 fn response(operation: &str, answer: &Answer) -> Vec<SchemaViolation> {
-    let facts = FACTS.operation(operation);
-    let mut schemas = answers(&facts, answer.status);
-    if schemas.is_empty() && answer.status >= 400 {
-        schemas = FACTS.refusal();
+    let mut schema = FACTS.operation(operation).and_then(|facts| schema_of(facts, answer.status));
+    if answer.status >= 400 {
+        schema = schema.or(FACTS.refusal());
     }
     let value = if answer.content_type == "application/json" {
         serde_json::from_slice(&answer.body).unwrap_or(Value::Null)
@@ -124,44 +123,40 @@ fn response(operation: &str, answer: &Answer) -> Vec<SchemaViolation> {
         Value::from(String::from_utf8_lossy(&answer.body))
     };
     let mut check = Check::new(operation, Side::Answer(answer.status));
-    if schemas.is_empty() {
-        check.no_facts();
-    } else {
-        check.value(&value, &schemas);
+    match schema {
+        Some(schema) => check.value(&value, &[schema]),
+        None => check.no_facts(),
     }
     check.found
 }
 
 /// The schemas of a status. The document has classes (`4xx`); of what went wrong at the server it says nothing, so that this
 /// must be what any refusal is.
-fn answers(facts: &[&Operation], status: u16) -> Vec<Id> {
-    let class = if status >= 400 { "4xx" } else { "2xx" };
-    let exact = status.to_string();
-    let of = |facts: &&Operation| facts.answers.get(&exact).or_else(|| facts.answers.get(class)).copied();
-    let schemas: Vec<Id> = facts.iter().filter_map(of).collect();
-    // The SDK's types do not tell the statuses of a success apart, and are stored under 200.
-    if schemas.is_empty() && matches!(status, 201 | 202) { answers(facts, 200) } else { schemas }
+fn schema_of(facts: &Operation, status: u16) -> Option<Id> {
+    let fallback = match status {
+        400.. => "4xx",
+        // The document often says 200 for what the API answers with one of these.
+        201 | 202 => "200",
+        _ => "2xx",
+    };
+    facts.answers.get(&status.to_string()).or_else(|| facts.answers.get(fallback)).copied()
 }
 
 /// What is wrong with a request of ours: identifiers in its path, its query, its body.
 fn request(operation: &str, arrived: &Arrived, path: &str) -> Vec<SchemaViolation> {
-    let facts = FACTS.operation(operation);
-    let requests: Vec<_> = facts.iter().filter_map(|facts| facts.request.as_ref()).collect();
     let mut check = Check::new(operation, Side::Request);
-    if requests.is_empty() {
+    let Some(request) = FACTS.operation(operation).and_then(|facts| facts.request.as_ref()) else {
         check.no_facts();
         return check.found;
-    }
-    let in_path: Vec<Id> = requests.iter().filter_map(|request| request.path).collect();
+    };
     for id in route::ids(path) {
-        check.part("path", &Value::from(id), &in_path);
+        check.part("path", &Value::from(id), request.path.as_slice());
     }
-    let schemas: Vec<Id> = requests.iter().filter_map(|request| request.query).collect();
+    let schemas = request.query.as_slice();
     let query = Query::parse(arrived.uri.query().unwrap_or(""));
     let members: Map<String, Value> =
-        query.pairs().map(|(name, text)| (name.to_owned(), FACTS.parsed(name, text, &schemas))).collect();
-    check.part("query", &Value::Object(members), &schemas);
-    let schemas: Vec<Id> = requests.iter().filter_map(|request| request.body).collect();
+        query.pairs().map(|(name, text)| (name.to_owned(), FACTS.parsed(name, text, schemas))).collect();
+    check.part("query", &Value::Object(members), schemas);
     let content_type = arrived.headers.get(header::CONTENT_TYPE);
     if content_type.is_some_and(|value| value.as_bytes().starts_with(b"multipart/")) {
         // The schemas describe JSON bodies only. A form can also hold secrets, which a violation would print.
@@ -169,8 +164,8 @@ fn request(operation: &str, arrived: &Arrived, path: &str) -> Vec<SchemaViolatio
     }
     if !arrived.body.is_empty() {
         let body = serde_json::from_slice(&arrived.body).unwrap_or(Value::Null);
-        check.part("body", &body, &schemas);
-    } else if requests.iter().any(|request| request.needs_body) {
+        check.part("body", &body, request.body.as_slice());
+    } else if request.needs_body {
         check.missing("body");
     }
     check.found

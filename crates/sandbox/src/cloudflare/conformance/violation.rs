@@ -4,8 +4,6 @@ use std::fmt;
 
 use serde_json::{Map, Value};
 
-use super::api_schemas::Source;
-
 /// Bytes of a value that are quoted.
 const QUOTED_MAX: usize = 120;
 
@@ -30,11 +28,11 @@ pub enum ViolationKind {
     Enum,
     /// Too small, too large, too short, too long.
     Bound,
-    /// Does not match the pattern or the format.
+    /// Does not match the pattern, the format or another constraint on its form.
     Form,
     /// A field that must be there is not.
     Missing,
-    /// A field that neither source knows.
+    /// A field that the schema does not have.
     Unknown,
     /// A field in a request that only answers have.
     ReadOnly,
@@ -53,7 +51,7 @@ pub struct SchemaViolation {
     pub pointer: String,
     /// What is wrong.
     pub flaw: ViolationKind,
-    /// What the facts say; the source of the facts in brackets.
+    /// What the schema says.
     pub expected: String,
     /// The value, cut.
     pub got: String,
@@ -96,11 +94,6 @@ pub(super) struct Place<'a> {
     pub(super) operation: &'a str,
     pub(super) side: Side,
     pub(super) pointer: &'a str,
-}
-
-/// What is expected, and who says so.
-pub(super) fn says(source: Source, what: impl fmt::Display) -> String {
-    format!("{what} [{source}]")
 }
 
 impl fmt::Display for Side {

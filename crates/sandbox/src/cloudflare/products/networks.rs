@@ -8,9 +8,10 @@ use super::shape::Shape::{NonEmptyText, TextThat};
 use super::{Context, Outcome, Product};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::Reply;
-use crate::cloudflare::query::{PageBounds, Query};
+use crate::cloudflare::query::{Page, PageBounds, Query};
 use crate::cloudflare::route::Row;
 use crate::cloudflare::state::{World, digest_of, stamp};
+use crate::cloudflare::switches::TooLarge;
 use crate::cloudflare::token::PermissionGroup;
 use crate::cloudflare::tunnel::uuid_of;
 
@@ -32,6 +33,7 @@ pub(in crate::cloudflare) const PERMISSION: PermissionGroup = PermissionGroup::a
 const INVALID: Error = Error(400, 1003, "{} is missing or invalid");
 const TAKEN: Error = Error(409, 1014, "You already have a route defined for {}");
 const PAGES: Option<PageBounds> = Some(PageBounds { default: 100, min: 1, max: 1000 });
+const NETWORK_PAGES: PageBounds = PageBounds { default: 1000, min: 1, max: 1000 };
 const TUNNEL: Field = Field("/tunnel_id", Use::Optional, NonEmptyText, INVALID);
 /// Cloudflare API docs: characters of the comment of a route, and of the texts of a virtual network.
 const ROUTE_COMMENT: Field =
@@ -129,7 +131,8 @@ fn serve(collection: &Collection, world: &mut World, context: &Context<'_>, call
             let mut rows = Vec::from_iter(NETWORKS.table(world).in_scope(context.scope).map(|it| &it.json));
             rows.insert(0, &default);
             select(&call.query, &mut rows)?;
-            Ok(Reply::value(&rows.into_iter().cloned().collect()))
+            let (rows, info) = Page::of(&call.query, NETWORK_PAGES, TooLarge::Cap)?.cut(&rows);
+            Ok(Reply::page(json!(rows).to_string(), info))
         }
         id if default["id"] == id => Ok(Reply::value(&default)),
         _ => collection.serve(world, context, call),

@@ -7,6 +7,7 @@ use super::shape::Shape::{self, Array, Bool, NonEmptyText, Object, Text, TextTha
 use super::shape::{OBJECT, items, optional, required};
 use super::{Context, Outcome, Product, fill};
 use crate::cloudflare::call::Call;
+use crate::cloudflare::envelope::Extra;
 use crate::cloudflare::route::Row;
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
@@ -23,29 +24,35 @@ const NO_FILTERS: Error = Error(400, 17103, "Filters selection must be provided 
 /// The code is unknown.
 const TEST_FAILED: Error = Error(422, 0, "Webhook test request failed");
 
-/// The types of the SDK. Cloudflare has more.
+/// The types of the OpenAPI document. Cloudflare has more.
 const TYPES: &str = "\
     abuse_report_alert access_custom_certificate_expiration_type advanced_ddos_attack_l4_alert \
-    advanced_ddos_attack_l7_alert advanced_http_alert_error bgp_hijack_notification billing_usage_alert \
-    block_notification_block_removed block_notification_new_block block_notification_review_rejected \
-    bot_traffic_basic_alert brand_protection_alert brand_protection_digest clickhouse_alert_fw_anomaly \
-    clickhouse_alert_fw_ent_anomaly cloudforce_one_request_notification cni_maintenance_notification \
-    custom_analytics custom_bot_detection_alert custom_ssl_certificate_event_type \
-    dedicated_ssl_certificate_event_type device_connectivity_anomaly_alert dos_attack_l4 dos_attack_l7 \
-    expiring_service_token_alert failing_logpush_job_disabled_alert fbm_auto_advertisement fbm_dosd_attack \
-    fbm_volumetric_attack health_check_status_notification hostname_aop_custom_certificate_expiration_type \
-    http_alert_edge_error http_alert_origin_error image_notification image_resizing_notification incident_alert \
-    load_balancing_health_alert load_balancing_pool_enablement_alert logo_match_alert \
+    advanced_ddos_attack_l7_alert advanced_http_alert_error attack_lifecycle bgp_advertisement_change \
+    bgp_hijack_notification billing_budget_alert billing_usage_alert block_notification_block_removed \
+    block_notification_new_block block_notification_review_rejected bot_traffic_basic_alert brand_protection_alert \
+    brand_protection_digest casb_weekly_digest clickhouse_alert_fw_anomaly clickhouse_alert_fw_ent_anomaly \
+    closed_port_scan_alert cloudforce_one_request_notification cmd_managed_defense_notification \
+    cni_maintenance_notification containers_security_alert custom_analytics custom_bot_detection_alert \
+    custom_ssl_certificate_event_type dedicated_ssl_certificate_event_type device_connectivity_anomaly_alert \
+    dex_device_connectivity_alert dex_synthetic_test_availability_alert dex_synthetic_test_latency_alert \
+    dos_attack_l4 dos_attack_l7 executive_communications expiring_service_token_alert \
+    failing_logpush_job_disabled_alert fbm_auto_advertisement fbm_dosd_attack fbm_volumetric_attack \
+    health_check_status_notification hostname_aop_custom_certificate_expiration_type http_alert_edge_error \
+    http_alert_origin_error image_notification image_resizing_notification incident_alert leaked_service_token_alert \
+    load_balancing_health_alert load_balancing_pool_enablement_alert log_explorer_ingest_rate_limit \
+    log_explorer_scheduled_query_results_alert logo_match_alert magic_endpoint_healthcheck_alert \
     magic_tunnel_health_check_event magic_wan_tunnel_health maintenance_event_notification \
-    mtls_certificate_store_certificate_expiration_type pages_event_alert radar_notification real_origin_monitoring \
-    scriptmonitor_alert_new_code_change_detections scriptmonitor_alert_new_hosts \
+    mtls_certificate_store_certificate_expiration_type open_port_scan_alert pages_event_alert radar_notification \
+    real_origin_monitoring scriptmonitor_alert_new_code_change_detections scriptmonitor_alert_new_hosts \
     scriptmonitor_alert_new_malicious_hosts scriptmonitor_alert_new_malicious_scripts \
     scriptmonitor_alert_new_malicious_url scriptmonitor_alert_new_max_length_resource_url \
     scriptmonitor_alert_new_resources secondary_dns_all_primaries_failing secondary_dns_primaries_failing \
     secondary_dns_warning secondary_dns_zone_successfully_updated secondary_dns_zone_validation_warning \
-    security_insights_alert sentinel_alert stream_live_notifications synthetic_test_latency_alert \
+    security_insights_alert sentinel_alert stakeout_credential_leak_alert stakeout_saved_query_daily_digest_alert \
+    stakeout_saved_query_immediate_alert stream_live_notifications synthetic_test_latency_alert \
     synthetic_test_low_availability_alert traffic_anomalies_alert tunnel_health_event tunnel_update_event \
-    universal_ssl_event_type web_analytics_metrics_update zone_aop_custom_certificate_expiration_type";
+    universal_ssl_event_type web_analytics_metrics_update workers_for_platforms_security_alert \
+    workers_observability_alert workers_observability_real_time_issue zone_aop_custom_certificate_expiration_type";
 /// Cloudflare says only per account which types need filters. These are assumed to.
 const FILTERED: [&str; 8] = [
     "billing_usage_alert",
@@ -108,7 +115,7 @@ const WEBHOOKS: &Collection = &Collection {
     defaults: r#"{"url": "https://hooks.example.net/alerts", "last_success": null, "last_failure": null}"#,
     fields: &[
         Field("/name", Use::Required, NonEmptyText, INVALID),
-        Field("/url", Use::Required, TextThat(|it| host_of(it).is_some()), INVALID),
+        Field("/url", Use::Kept, TextThat(|it| host_of(it).is_some()), INVALID),
         Field("/secret", Use::Optional, Text, INVALID),
     ],
     not_found: Error(404, 0, "Webhook not found"),
@@ -116,7 +123,7 @@ const WEBHOOKS: &Collection = &Collection {
     handler: serve_webhook,
     prepare: prepare_webhook,
     example: r#"{"name": "Pager", "url": "https://hooks.example.net/pager", "secret": "first"}"#,
-    edit: r#"{"name": "Chat", "url": "https://hooks.example.net/chat", "secret": "second"}"#,
+    edit: r#"{"name": "Chat", "url": "https://hooks.example.net/chat"}"#,
     ..BASE
 };
 
@@ -148,6 +155,7 @@ fn serve_webhook(webhooks: &Collection, world: &mut World, context: &Context<'_>
     match call.routed.row.method {
         "PUT" if is_missing => Err(Error(400, 0, "invalid Webhook ID").into()),
         "DELETE" if is_missing => Err(Error(500, 15000, "Internal server error").into()),
+        "POST" => Ok(webhooks.serve(world, context, call)?.with(Extra::Status(201))),
         _ => webhooks.serve(world, context, call),
     }
 }

@@ -141,9 +141,9 @@ fn prepare(world: &World, account: &str, body: &Value, may_move: bool) -> Outcom
         None => json!({ "hostname": hostname, "zone_id": zone.id, "zone_name": *zone.name }),
     };
     domain["environment"] = body["environment"].as_str().unwrap_or("production").into();
-    for member in ["service", "enabled", "previews_enabled"] {
-        json_patch::merge(&mut domain, &json!({ member: body[member] }));
-    }
+    json_patch::merge(&mut domain, &json!({ "service": body["service"] }));
+    domain["enabled"] = body["enabled"].as_bool().unwrap_or(true).into();
+    domain["previews_enabled"] = body["previews_enabled"].as_bool().unwrap_or(false).into();
     Ok(domain)
 }
 

@@ -9,6 +9,7 @@ mod faults;
 mod gateway;
 mod hostile;
 mod products;
+mod schema_keywords;
 mod schemas;
 mod tunnel_configurations;
 mod tunnels;

@@ -34,7 +34,7 @@ fn there_are_facts_of_every_operation_that_is_answered_and_of_no_other() {
     // `cargo xtask schemas` reads this file, so that it need not link the sandbox.
     let lines: String = answered.iter().flat_map(|operation| [operation, "\n"]).collect();
     expect_test::expect_file!["../../../schemas/operations.txt"].assert_eq(&lines);
-    assert_eq!(answered, known_operations().into_keys().collect(), "run `cargo xtask schemas`");
+    assert_eq!(answered, known_operations(), "run `cargo xtask schemas`");
 }
 
 /// Plays every operation once or more, and what is refused, with every type of record.
@@ -52,6 +52,7 @@ async fn every_operation_fits_and_every_exception_stands_for_something() {
     scene.agent = "";
     tour::as_wrangler(&scene).await;
     tour::whole_rulesets(&scene).await;
+    tour::rare_responses(&scene).await;
     tunnels_of_others(&scene).await;
     files_and_scans(&scene).await;
     tokens(&scene, "/user/tokens").await;
@@ -81,7 +82,7 @@ async fn every_operation_fits_and_every_exception_stands_for_something() {
     let played: BTreeSet<String> =
         cloudflare.log().lines().into_iter().map(|line| key(&line.method, &line.route)).collect();
     let unplayed: Vec<String> =
-        known_operations().into_keys().filter(|operation| !played.contains(operation)).collect();
+        known_operations().into_iter().filter(|operation| !played.contains(operation)).collect();
     assert_eq!(unplayed, Vec::<String>::new());
     let witness = cloudflare.shared.witness.get().unwrap();
     assert_eq!(witness.unused(), Vec::<String>::new());
@@ -209,8 +210,9 @@ async fn tunnels(scene: &Scene) {
         "originRequest": { "connectTimeout": 5, "access": { "teamName": "acme", "audTag": ["tag"] } },
     } });
     let proxy = json!({ "bastionMode": false, "ipRules": [], "proxyAddress": "127.0.0.1", "proxyPort": 0 });
-    let undocumented =
-        json!({ "ingress": [{ "service": "bastion", "originRequest": proxy }], "originRequest": proxy });
+    let undocumented = json!({
+        "ingress": [{ "service": "bastion", "originRequest": proxy }], "originRequest": proxy, "warp-routing": {},
+    });
     assert_eq!(scene.ask("PUT", &configuration, json!({ "config": undocumented })).await.status, 200);
     assert_eq!(scene.ask("PUT", &configuration, config).await.status, 200);
     assert_eq!(scene.get(&configuration).await.status, 200);
@@ -295,7 +297,13 @@ async fn refusals(scene: &mut Scene) {
 }
 
 /// A request with this user agent, and an answer.
-fn looked_at(agent: &str, method: Method, uri: &str, body: &Value, answer: &Value) -> Vec<SchemaViolation> {
+pub(super) fn looked_at(
+    agent: &str,
+    method: Method,
+    uri: &str,
+    body: &Value,
+    answer: &Value,
+) -> Vec<SchemaViolation> {
     let witness = SchemaChecker::default();
     let mut headers = http::HeaderMap::new();
     headers.insert("user-agent", agent.parse().unwrap());
@@ -359,7 +367,7 @@ fn each_flaw_of_an_answer_is_found_in_the_last_of_many_records() {
     let found = look(wrong).remove(0);
     assert_eq!(
         found.to_string(),
-        "GET /zones/{}/dns_records, answer 200, /result/500/proxiable: expected the field [document], got nothing"
+        "GET /zones/{}/dns_records, answer 200, /result/500/proxiable: expected the field, got nothing"
     );
 }
 
@@ -370,10 +378,11 @@ fn each_flaw_of_a_request_is_found_when_it_is_kflares() {
         body.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
         body
     };
+    let derived = record(json!({ "type": "CAA" }));
     let table: [(Method, &str, Value, &str, ViolationKind); 8] = [
         (Method::POST, "", record(json!({ "ttl": "60" })), "/body/ttl", ViolationKind::Type),
         (Method::POST, "", record(json!({ "ttl": 20 })), "/body/ttl", ViolationKind::Bound),
-        (Method::POST, "", record(json!({ "proxiable": true })), "/body/proxiable", ViolationKind::ReadOnly),
+        (Method::POST, "", derived, "/body/content", ViolationKind::ReadOnly),
         (Method::POST, "", record(json!({ "zone": "x" })), "/body/zone", ViolationKind::Unknown),
         (Method::POST, "", Value::Null, "/body", ViolationKind::Missing),
         (Method::GET, "?per_page=0", Value::Null, "/query/per_page", ViolationKind::Bound),
@@ -392,15 +401,6 @@ fn each_flaw_of_a_request_is_found_when_it_is_kflares() {
     }
     let look = |body| looked_at("kflare/1", Method::POST, ZONE_RECORDS, &body, &Value::Null);
     assert_eq!(look(record(json!({}))), Vec::new());
-}
-
-#[test]
-fn a_record_of_any_type_may_be_looked_for() {
-    // The document's list of types is older than the last of them.
-    for kind in ["A", "SVCB", "URI", "OPENPGPKEY"] {
-        let uri = format!("{ZONE_RECORDS}?type={kind}");
-        assert_eq!(looked_at("kflare/1", Method::GET, &uri, &Value::Null, &Value::Null), Vec::new());
-    }
 }
 
 #[test]
@@ -424,7 +424,7 @@ fn a_target_may_have_underscores_and_is_a_host_name_otherwise() {
 }
 
 #[test]
-fn a_batch_is_checked_though_the_document_lacks_it() {
+fn each_record_of_a_batch_is_checked() {
     let batch = format!("{ZONE_RECORDS}/batch");
     let look = |body| looked_at("kflare/1", Method::POST, &batch, &body, &Value::Null);
     let violations =

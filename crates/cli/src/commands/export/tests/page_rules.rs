@@ -22,7 +22,8 @@ fn about_page_rules(summary: &str) -> String {
 
 #[test]
 fn a_page_rule_without_an_exact_equivalent_is_named() {
-    in_world(Options::default(), async |world| {
+    // One rule has a TTL that the API's schema does not allow, so that its manifest is invalid too.
+    in_world(Options { schemas: false, ..Options::default() }, async |world| {
         let forward = |url: &str| json!({"url": url, "status_code": 301});
         let rules = [
             ("example.com/good", "ssl", json!("full")),

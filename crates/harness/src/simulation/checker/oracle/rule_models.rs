@@ -294,8 +294,9 @@ pub(in crate::simulation) const RULE_MODELS: &[RuleModel] = &[
         phase: "http_custom_errors",
         variants: &[Variant(
             "pro",
-            r#"{"assetName": "outage", "statusCode": 503}"#,
-            r#"{"action": "serve_error", "action_parameters": {"asset_name": "outage", "status_code": 503}}"#,
+            r#"{"assetName": "outage", "contentType": "text/html", "statusCode": 503}"#,
+            r#"{"action": "serve_error", "action_parameters":
+                {"asset_name": "outage", "content_type": "text/html", "status_code": 503}}"#,
         )],
         ..PLAIN
     },

@@ -78,8 +78,10 @@ const CACHE_RESERVE: Shape = Where(
 );
 
 const VARY_ACTION: Field = required("action", Word(&["bypass", "passthrough", "normalize"]));
+const PRINTABLE: Shape =
+    List(&Shape::TextThat(|text| !text.is_empty() && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))));
 const VARY_HEADER: Shape =
-    Object(&[VARY_ACTION, optional("media_types", TEXTS), optional("languages", TEXTS)]);
+    Object(&[VARY_ACTION, optional("media_types", PRINTABLE), optional("languages", PRINTABLE)]);
 const VARY: Shape = Object(&[
     required("default", Object(&[VARY_ACTION])),
     optional("headers", Where(&Map(&VARY_HEADER), vary_headers)),

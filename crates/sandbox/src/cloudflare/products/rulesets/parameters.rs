@@ -14,6 +14,7 @@ use crate::cloudflare::products::shape::Shape::{
     Word,
 };
 use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, items, optional, required};
+use crate::cloudflare::route::is_hex32;
 
 /// Bytes of a custom response in a WAF custom rule and in a rate limiting rule.
 const CUSTOM_RESPONSE_MAX: usize = 2048;
@@ -75,7 +76,7 @@ const OVERRIDES: Shape = AnyOf(&[
     optional("rules", List(&RULE_OVERRIDE)).code(NO_CODE),
 ]);
 const EXECUTE: Shape = Object(&[
-    required("id", NonEmptyText),
+    required("id", Shape::TextThat(is_hex32)).code(error::UNKNOWN_RULESET),
     optional("version", Word(&["latest"])).code(error::VERSION_NOT_LATEST),
     optional("matched_data", Object(&[required("public_key", NonEmptyText)])).needs(Plan::Enterprise),
     optional("overrides", OVERRIDES).code(error::EMPTY_OVERRIDE),
@@ -150,7 +151,7 @@ const SERVE_ERROR: Shape = Where(
     &Object(&[
         optional("content", TextUpTo(ERROR_RESPONSE_MAX)),
         optional("asset_name", NonEmptyText),
-        optional("content_type", CONTENT_TYPE),
+        required("content_type", CONTENT_TYPE),
         optional("status_code", Integer(400, 999)),
     ]),
     |it| ensure(count_of(it, &["content", "asset_name"]) == 1, "it needs either content or an asset_name"),
@@ -166,6 +167,9 @@ const LOG_FIELDS: Shape = AnyOf(&[
     optional("transformed_request_fields", NAMES),
 ]);
 
+const PACK: Shape = Shape::TextThat(|pack| {
+    !pack.is_empty() && pack.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._:/@-".contains(&byte))
+});
 const SET_CONFIG: Shape = AnyOf(&[
     flag("automatic_https_rewrites"),
     optional("autominify", Object(&[flag("html"), flag("css"), flag("js")])),
@@ -190,7 +194,7 @@ const SET_CONFIG: Shape = AnyOf(&[
     optional("ssl", Word(&["off", "flexible", "full", "strict", "origin_pull"])),
     optional("sxg", Refused("signed exchanges are discontinued")).code(error::SXG),
     flag("webmcp_enabled"),
-    optional("webmcp_packs", TEXTS),
+    optional("webmcp_packs", List(&PACK)),
 ]);
 
 fn header_names(headers: &Value) -> Result<(), &'static str> {

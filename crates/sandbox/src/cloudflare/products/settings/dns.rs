@@ -47,7 +47,6 @@ const SOA: Shape = Object(&[
 ]);
 const SETTINGS: Shape = Object(&[
     flag("flatten_all_cnames"),
-    flag("foundation_dns"),
     flag("multi_provider"),
     flag("secondary_overrides"),
     optional("internal_dns", Object(&[optional("reference_zone_id", Text)])),
@@ -98,7 +97,7 @@ pub(super) fn dnssec(zone: &Zone, wanted: &Value) -> Outcome<Value> {
 
 pub(super) fn defaults() -> Value {
     json!({
-        "flatten_all_cnames": false, "foundation_dns": false, "internal_dns": {}, "multi_provider": false,
+        "flatten_all_cnames": false, "internal_dns": {}, "multi_provider": false,
         "nameservers": { "type": "cloudflare.standard" }, "ns_ttl": 86_400, "secondary_overrides": false,
         "soa": {
             "mname": null, "rname": "dns.cloudflare.com", "refresh": 10_000, "retry": 2400, "expire": 604_800,

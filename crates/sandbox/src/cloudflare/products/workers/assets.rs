@@ -10,7 +10,7 @@ use super::error::{WorkerError, invalid};
 use super::find;
 use super::script::overlaid;
 use crate::cloudflare::call::{Actor, Call};
-use crate::cloudflare::envelope::Reply;
+use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::multipart;
 use crate::cloudflare::products::{Context, Outcome, one_of};
 use crate::cloudflare::state::World;
@@ -64,8 +64,12 @@ pub(super) fn upload(world: &mut World, context: &Context<'_>, call: &Call) -> O
     let session = sessions.find(|session| session.actor.id == context.actor.id);
     let session = session.ok_or_else(|| invalid("The upload session belongs to another account."))?;
     session.missing.retain(|hash| !parts.contains_key(hash));
-    let is_complete = session.missing.is_empty();
-    Ok(Reply::value(&if is_complete { json!({ "jwt": session.completion_token }) } else { json!({}) }))
+    let (result, status) = if session.missing.is_empty() {
+        (json!({ "jwt": session.completion_token }), 201)
+    } else {
+        (json!({}), 202)
+    };
+    Ok(Reply::value(&result).with(Extra::Status(status)))
 }
 
 /// The `files` and `config` of a new version, or null. A token of no session is accepted, so that a test needs none.

@@ -8,7 +8,8 @@ use crate::cloudflare::addresses::workers_subdomain;
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::products::{Context, Outcome, table};
-use crate::cloudflare::state::{World, stamp};
+use crate::cloudflare::state::{World, digest_of, stamp};
+use crate::cloudflare::tunnel::uuid_of;
 
 pub(super) fn get_service(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let script = find(world, context, call.id(1)).map_err(|_| WorkerError::NoService)?;
@@ -59,5 +60,9 @@ pub(super) fn put_workflow(world: &mut World, context: &Context<'_>, call: &Call
     let body = call.json()?;
     let script = find(world, context, body["script_name"].as_str().unwrap_or_default())?;
     let class = body["class_name"].as_str().ok_or_else(|| invalid("class_name must be a string."))?;
-    Ok(Reply::value(&json!({ "name": call.id(1), "script_name": script.name, "class_name": class })))
+    let (id, now) = (uuid_of(&digest_of(&[call.id(1).as_bytes()])), stamp(context.now));
+    Ok(Reply::value(&json!({
+        "id": id, "version_id": id, "name": call.id(1), "script_name": script.name, "class_name": class,
+        "created_on": now, "modified_on": now, "triggered_on": null, "is_deleted": 0, "terminator_running": 0,
+    })))
 }

@@ -97,6 +97,14 @@ async fn the_plan_decides_which_fields_a_rate_limit_can_match() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_custom_error_needs_a_content_type() {
+    let rule =
+        json!({ "action": "serve_error", "expression": "true", "action_parameters": { "content": "a" } });
+    let got = Scene::new(Plan::Pro).add_rule("http_custom_errors", rule).await;
+    assert_eq!(got.json["errors"][0]["source"]["pointer"], "/action_parameters/content_type");
+}
+
+#[tokio::test(start_paused = true)]
 async fn long_texts_are_refused() {
     let scene = Scene::new(Plan::Pro);
     assert_eq!(scene.add_rule(CUSTOM, block(&"r".repeat(129))).await.code(), 20166);

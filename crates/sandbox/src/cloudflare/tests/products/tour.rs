@@ -4,10 +4,8 @@ use std::time::Duration;
 
 use super::*;
 
-/// The operations that neither the OpenAPI document nor the extracted SDK types describe.
-pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 9] = [
-    "GET /zones/{}/settings",
-    "PATCH /zones/{}/settings",
+/// The operations that the OpenAPI document does not describe.
+pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 7] = [
     "GET /accounts/{}/workers/scripts/{}/bindings",
     "GET /accounts/{}/workers/services/{}",
     "GET /accounts/{}/workers/domains/records",
@@ -38,6 +36,11 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     contents::tour(scene).await;
     token_expiry(scene).await;
     settings::tour(scene).await;
+    let of_two_plans = json!({ "fight_mode": true, "sbfm_likely_automated": "block" });
+    assert_eq!(
+        scene.ask("PUT", &scene.path("/zones/{zone_id}/bot_management"), of_two_plans).await.status,
+        400
+    );
     private_networks(scene).await;
     traffic::tour(scene).await;
     saas::tour(scene).await;
@@ -85,7 +88,7 @@ async fn rules(scene: &Scene) {
         scene.delete(&scene.last_rule_path(&created)).await.ok();
         let added = scene.last_rule_path(&scene.add_rule(&phase, rule.clone()).await);
         scene.ask("PATCH", &added, rule).await.ok();
-        assert_eq!(scene.ask("PATCH", &added, json!({ "position": { "before": "" } })).await.status, 400);
+        assert_eq!(scene.ask("PATCH", &added, json!({ "position": { "index": 1 } })).await.status, 400);
         scene.get(&scene.entry_point(&phase)).await.ok();
         assert_eq!(scene.delete(&scene.rulesets(&format!("/{}", created.id()))).await.status, 204);
     }
@@ -100,6 +103,33 @@ pub(in crate::cloudflare::tests) async fn whole_rulesets(scene: &Scene) {
     for listed in scene.get(&scene.rulesets("")).await.ok().as_array().unwrap() {
         scene.get(&scene.rulesets(&format!("/{}", listed["id"].as_str().unwrap()))).await.ok();
     }
+}
+
+/// Responses that differ from the document, and that no life cycle causes.
+pub(in crate::cloudflare::tests) async fn rare_responses(scene: &Scene) {
+    let zone = scene.path("/zones/{zone_id}");
+    assert_eq!(scene.ask("PATCH", &zone, json!({ "paused": 1 })).await.status, 400);
+    assert_eq!(scene.ask("PUT", &scene.entry_point(rulesets::CUSTOM), json!(1)).await.status, 400);
+    let target = json!({ "target": "url", "constraint": { "operator": "matches", "value": "example.com*" } });
+    let page_rule = json!({ "targets": [target], "actions": [{ "id": "ssl", "value": "full" }] });
+    scene.ask("POST", &format!("{zone}/pagerules"), page_rule).await.ok();
+    let used =
+        scene.put("access-service-token", json!({ "name": "Seen", "last_seen_at": "2026-01-01T00:00:00Z" }));
+    let used = account(&format!("access/service_tokens/{used}"));
+    scene.ask("PUT", &used, json!({ "name": "Seen" })).await.ok();
+    for action in ["rotate", "refresh"] {
+        scene.ask("POST", &format!("{used}/{action}"), json!({})).await.ok();
+    }
+    let metadata = json!({
+        "main_module": "main.js",
+        "observability": { "logs": { "enabled": true } },
+        "bindings": [{ "type": "json", "name": "A", "json": [1] }, { "type": "json", "name": "B", "json": null }],
+    });
+    let script = account("workers/scripts/rare");
+    scene.form("PUT", &script, metadata, &[("main.js", MODULE, "export default {}")]).await.ok();
+    scene.get(&format!("{script}/settings")).await.ok();
+    let without_code = json!({ "assets": { "jwt": "any" } });
+    scene.form("PUT", &account("workers/scripts/static"), without_code, &[]).await.ok();
 }
 
 /// The routes and values that only version 4 of the Terraform provider uses.
