@@ -311,7 +311,7 @@ mod tests {
                 Zone  example.com                   8c7654ecfd7b0b623b803e2f4e02ad1c
                 host  web.example.com  example.com
                 Unknown, and possibly credentials: 7.
-                Cannot read APIToken, AccessApplication, AccessGroup, AccessIdentityProvider, AccessPolicy and 23 more: Authentication error (10000)
+                Cannot read APIToken, AccessApplication, AccessGroup, AccessIdentityProvider, AccessPolicy and 24 more: Authentication error (10000)
                 Cannot read BulkRedirectRule, CacheResponseRule, CacheRule, CompressionRule, ConfigurationRule and 8 more: request is not authorized
             "#]].assert_eq(&search(world).await.render());
         });

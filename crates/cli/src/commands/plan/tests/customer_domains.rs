@@ -93,8 +93,15 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
               no AccessApplication covers it
         # with a login: []
         # another method: []
-        # an origin without a record: []
-        # an origin past the tunnel: []
+        # an origin without a record: [Down]
+        ! shop.customer.net goes down
+              Cloudflare has no record for it
+        # an origin past the tunnel: [Down]
+        ! shop.customer.net goes down
+              DNS (origin server.example.com, DNSRecord default/server): it does not lead to the tunnel of Ingress default/shop; point it there, or choose another origin
+        # no origin: [Down]
+        ! shop.customer.net goes down
+              Zone (CustomHostname default/shop): its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings
         # deleted: [Down]
         ! shop.customer.net goes down
               CustomHostname default/shop goes, but a route still asks for the host

@@ -221,7 +221,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
                   kept.example.com stays published without a manifest
 
                 Plan: 0 to create, 0 to change, 1 to delete, 1 to retain, 1 blocked.
-                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 27 reads.
+                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 28 reads.
             "#]],
         );
         let zone = ask(world, Ask::delete(&format!("{ZONE}{www}"))).await.unwrap();
