@@ -16,7 +16,7 @@ use crate::cloudflare::described;
 
 /// The products that the export does not read.
 pub(crate) const PRODUCTS: [&str; 5] = [
-    "In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum, Argo Smart Routing, which you can add to a ZoneSettings, the headers of probes other than Host",
+    "In zones: certificates, Snippets, Waiting Rooms, Spectrum, Argo Smart Routing, which you can add to a ZoneSettings, the headers of probes other than Host",
     "In the account: Zero Trust other than Access, Pages deployments, Vectorize, internal zones, members",
     "API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",

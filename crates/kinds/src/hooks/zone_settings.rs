@@ -39,10 +39,13 @@ fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
 
 fn awaited_origin(fallback: &Value) -> Option<String> {
     let (origin, status) = (text(fallback, "origin"), text(fallback, "status"));
-    let is_settled = ["", "active", "pending_deletion"].contains(&status);
-    (!is_settled).then(|| {
-        format!("the fallback origin is not active yet; it needs a proxied record for {origin:?}, from a route or a DNSRecord")
-    })
+    match status {
+        "" | "active" | "pending_deletion" => None,
+        "initializing" => Some("Cloudflare is still setting up the fallback origin".to_owned()),
+        _ => Some(format!(
+            "the fallback origin is not active yet; it needs a proxied record for {origin:?}, from a route or a DNSRecord"
+        )),
+    }
 }
 
 fn awaited_registrar(wire: &Value) -> Option<String> {

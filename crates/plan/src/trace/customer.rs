@@ -85,6 +85,11 @@ impl Customer {
         self.hostname.origin.as_deref().unwrap_or_default()
     }
 
+    /// Whether a manifest asks for the record of its origin.
+    pub(super) fn has_declared_origin(&self, facts: &Facts) -> bool {
+        facts.covering(self.origin()).any(|(_, named)| named.asks_for_record())
+    }
+
     /// Returns the records that the customer must create, or keep.
     pub(super) fn records(&self) -> Vec<CustomerRecord> {
         let own = CustomerRecord {
@@ -103,7 +108,7 @@ impl Customer {
     /// Returns the way of the origin, as it is for the requests of `host`.
     pub(super) fn way_to_origin(&self, facts: &Facts, host: &str) -> Way {
         let (origin, rule) = (self.origin(), facts.covering(host).find_map(|(_, named)| named.rules.first()));
-        let is_declared = facts.covering(origin).any(|(_, named)| named.asks_for_record());
+        let is_declared = self.has_declared_origin(facts);
         let mut way =
             if is_declared { dns::resolve(facts, origin) } else { self.undeclared(facts, rule.is_some()) };
         if way.tunnels.is_empty() {

@@ -51,7 +51,7 @@ spec:
   challengeTTL: 900
   pseudoIPv4: add_header
   maxUpload: 500
-  nel: {enabled: true}
+  nel: {enabled: false}
   h2Prioritization: custom
   originMaxHTTPVersion: "2"
   originH2MaxStreams: 50

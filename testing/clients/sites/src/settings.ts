@@ -52,7 +52,7 @@ export const SETTINGS: { [Each in Setting as Exclude<Each['id'], Unmanaged>]: Ea
   ipv6: 'off',
   max_upload: 500,
   min_tls_version: '1.2',
-  nel: { enabled: true },
+  nel: { enabled: false },
   opportunistic_encryption: 'off',
   opportunistic_onion: 'off',
   origin_error_page_pass_thru: 'on',

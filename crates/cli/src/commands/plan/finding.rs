@@ -418,6 +418,9 @@ fn blocker_or_pause(
     let (reason, message) = (text("reason"), name_token_variable(text("message"), stand_ins));
     if reason == kinds::Reason::Paused.name() {
         (None, Some(message))
+    } else if after.has_reason(kinds::Reason::PendingValidation) {
+        // The manifest has its effect, and only the customer has yet to act.
+        (None, None)
     } else {
         ((text("status") != "True").then_some(Blocker { reason, message }), None)
     }

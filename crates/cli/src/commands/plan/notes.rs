@@ -79,7 +79,9 @@ fn current_failure(kind: &Kind, before: &Resource, after: &Resource) -> Option<S
             .all(|key| before.annotation(key) == after.annotation(key));
     let references = kind.references.iter().flat_map(|it| [it.not_found, it.not_ready]);
     let mut checked = references.chain(kind.inputs.iter().flat_map(kinds::table::Input::reasons));
-    let is_failing = before.ready() == Some("False") && !checked.any(|reason| before.has_reason(reason));
+    let is_failing = before.ready() == Some("False")
+        && !before.has_reason(kinds::Reason::PendingValidation)
+        && !checked.any(|reason| before.has_reason(reason));
     let condition = before.condition().filter(|_| is_unchanged && is_failing)?;
     let (reason, message) = (condition["reason"].as_str()?, condition["message"].as_str()?);
     Some(format!("currently fails with {reason}, and may fail again: {}", message.trim_end_matches('.')))

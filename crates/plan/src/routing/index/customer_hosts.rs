@@ -37,6 +37,8 @@ struct Claim {
     created: Timestamp,
     key: Key,
     allowed: AllowedNamespaces,
+    /// Whether Cloudflare has refused to create its hostname.
+    is_rejected: bool,
     /// Whether this process has seen its hostname pending, until it is active and no route is refused for it. No visitor can then
     /// depend on the rule of an earlier route.
     was_pending: bool,
@@ -45,8 +47,10 @@ struct Claim {
 impl Claim {
     fn of(resource: &Resource) -> Self {
         let status = resource.status_str("/cloudflareMetadata/hostnameStatus");
+        let lacks_object = resource.status_str("/cloudflareMetadata/customHostnameID").is_none();
         Self {
-            lacks_object: resource.status_str("/cloudflareMetadata/customHostnameID").is_none(),
+            lacks_object,
+            is_rejected: lacks_object && resource.has_reason(Reason::TerminalError),
             is_observed: forbids_writes(resource.annotation(MANAGEMENT_POLICY)),
             is_unproven: !status.is_some_and(is_active),
             created: resource.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
@@ -176,8 +180,8 @@ impl Index {
                 let claims = self.watched.custom_hostnames.of(host);
                 let Some(first) = claims.first() else { return false };
                 let namespace = &routed.exposed.claimant(host).key.namespace;
-                if claims.iter().any(|claim| claim.key.namespace == *namespace) {
-                    return true;
+                if let Some(own) = claims.iter().find(|claim| claim.key.namespace == *namespace) {
+                    return !own.is_rejected || self.is_in_own_zone(routed, host) == Some(false);
                 }
                 // Another namespace must not be able to take the record or the login from an ordinary host.
                 match self.is_in_own_zone(routed, host) {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use kinds::Reason;
+use kinds::{Key, Reason};
 
 use super::directory::Resources;
+use crate::model::resources::zone_kind;
 use crate::trace::customer::Customer;
 use crate::trace::facts::{Facts, push};
 use crate::trace::resource::Details;
@@ -12,10 +13,15 @@ use crate::trace::result::Health;
 
 /// Also counts each origin as an alias, which needs no rule of its own.
 pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
+    // Several namespaces can have a Zone for one domain, but only one of them its ZoneSettings.
+    let domain = |zone: &Key| match all.named(zone_kind(), zone).map(|zone| &zone.details) {
+        Some(Details::Zone { name, .. }) => Some(name),
+        _ => None,
+    };
     let mut fallbacks = BTreeMap::new();
     for resource in all.iter() {
         if let Details::FallbackOrigin { zone, origin } = &resource.details {
-            fallbacks.insert(zone, origin);
+            fallbacks.extend(domain(zone).map(|domain| (domain, origin)));
             facts.aliases.extend((!origin.is_empty()).then(|| origin.clone()));
         }
     }
@@ -23,7 +29,10 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
         let Details::CustomHostname(hostname) = &resource.details else { continue };
         let mut hostname = (**hostname).clone();
         let mut health = hostname.validation.take().unwrap_or_else(|| all.health(resource));
-        match fallbacks.get(&hostname.zone).filter(|_| hostname.origin.is_none()) {
+        match domain(&hostname.zone)
+            .and_then(|domain| fallbacks.get(&domain))
+            .filter(|_| hostname.origin.is_none())
+        {
             Some(origin) if origin.is_empty() => {
                 let why = "its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings";
                 health = Health::down(Reason::HostNotServed, why);

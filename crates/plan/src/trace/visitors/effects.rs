@@ -19,6 +19,8 @@ pub(super) struct OfHost<'h> {
     pub(super) is_dropped: bool,
     /// Whether it gets its first route, but keeps its record.
     pub(super) awaits_record: bool,
+    /// Whether it was a customer's host whose origin no manifest describes, which may well be a tunnel without a rule for it.
+    pub(super) had_unknown_origin: bool,
     /// Whether its address afterwards is one at which no server answers.
     pub(super) has_placeholder: bool,
     /// Why a Gateway no longer accepts a route that asks for it.
@@ -82,6 +84,7 @@ fn unreachable_so_far<'h>(
         _ if !is_published => None,
         (Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => Some(SoFar::Nothing),
         (Gets::PrivateAddress, _) => Some(SoFar::PrivateAddress),
+        _ if host.had_unknown_origin && has_rule && was.server.url.is_none() => Some(SoFar::Nothing),
         (Gets::Answer | Gets::Error, _) if was.server.is_wildcard && has_own_backend => Some(SoFar::Wildcard),
         (Gets::Answer | Gets::Error, _) if is_moved_in && has_own_backend => Some(SoFar::OtherRoute),
         (Gets::Answer, Some(alias)) if !was.is_proxied && has_rule => Some(SoFar::Alias(alias)),
@@ -189,7 +192,7 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         }
         (Entry::Unknown, Entry::Public) if !was.has_login => return None,
         (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
-            (Effect::Public, admission)
+            (Effect::Public, will.admission.as_deref().unwrap_or("no AccessApplication covers it"))
         }
         (Entry::Unknown | Entry::Login | Entry::Nobody, Entry::Anybody) => (Effect::AdmitsMore, admission),
         (Entry::Nobody, Entry::Login) => (Effect::AdmitsMore, "its login has admitted nobody so far"),

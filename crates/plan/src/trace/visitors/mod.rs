@@ -213,7 +213,17 @@ impl<'e> Edit<'e> {
             has_route(after) && !has_route(before) && before.live.has_same_record(after.live, host);
         let refusal = after.refusal(host).filter(|why| before.refusal(host) != Some(why));
         let has_placeholder = after.live.resolution(host) == Resolution::Placeholder;
-        OfHost { is_dropped, awaits_record, has_placeholder, outside_alias, refusal, failure }
+        let had_unknown_origin =
+            before.facts.customer(host).is_some_and(|customer| !customer.has_declared_origin(before.facts));
+        OfHost {
+            is_dropped,
+            awaits_record,
+            had_unknown_origin,
+            has_placeholder,
+            outside_alias,
+            refusal,
+            failure,
+        }
     }
 
     /// Returns the addresses at which a policy or a group decides, with the known `hosts` below each wildcard.

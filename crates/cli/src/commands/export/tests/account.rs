@@ -60,7 +60,7 @@ fn a_zone_is_exported_with_what_it_uses() {
               Zone example.org
 
             Not covered by kflare, and not read:
-              In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum, Argo Smart Routing, which you can add to a ZoneSettings, the headers of probes other than Host
+              In zones: certificates, Snippets, Waiting Rooms, Spectrum, Argo Smart Routing, which you can add to a ZoneSettings, the headers of probes other than Host
               In the account: Zero Trust other than Access, Pages deployments, Vectorize, internal zones, members
               API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported

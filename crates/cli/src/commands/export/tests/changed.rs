@@ -72,6 +72,7 @@ fn edits(kind: &Kind, spec: &Value) -> Vec<Value> {
     match kind.name {
         "WorkerRoute" | "WorkerCustomDomain" => all.push(json!({"workerScriptRef": {"name": "old-style"}})),
         "AccessIdentityProvider" | "NotificationWebhook" => all.push(json!({"name": "edited"})),
+        "CustomHostname" => all.push(json!({"ssl": {"method": "http"}})),
         "ManagedTransform" => {
             all.push(
                 json!({"managedRequestHeaders": [{"id": "add_visitor_location_headers", "enabled": false}]}),

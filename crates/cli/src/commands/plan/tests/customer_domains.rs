@@ -46,6 +46,10 @@ fn judged(out: &mut String, title: &str, before: &str, edit: Ask<'_>) {
         apply(&runner.world, before);
         perform(runner, "advance 2m").await;
         let findings = ask(&runner.world, edit).await.unwrap();
+        assert!(
+            findings.objects.iter().all(|object| object.blocker.is_none()) || title == "deleted",
+            "{title}"
+        );
         let fails = |effect: &_| !failures(&findings, &[*effect], "").is_empty();
         writeln!(out, "# {title}: {:?}", Vec::from_iter([Down, NewPublic].into_iter().filter(fails)))
             .unwrap();
@@ -62,6 +66,8 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     judged(&mut out, "both", &saas("web"), Ask::apply(&(own.clone() + &route)));
     judged(&mut out, "the hostname", &(saas("web") + &route), Ask::apply(&own));
     judged(&mut out, "the route", &(saas("web") + &own), Ask::apply(&route));
+    let unnamed = saas("web").replace("fallbackOrigin: web.example.com", "ssl: strict");
+    judged(&mut out, "the route, with the dashboard's origin", &(unnamed + &own), Ask::apply(&route));
     judged(&mut out, "a server as the origin", &(saas("server") + &server()), Ask::apply(&own));
     judged(
         &mut out,

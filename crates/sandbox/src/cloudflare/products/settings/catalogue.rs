@@ -44,7 +44,7 @@ pub(super) const ALL: &[Setting] = &[
     ("max_upload", || json!(100), UPLOAD, FREE),
     ("min_tls_version", || json!("1.0"), Word(&["1.0", "1.1", "1.2", "1.3"]), FREE),
     ("mirage", OFF, SWITCH, PRO),
-    ("nel", || json!({ "enabled": false }), Object(&[flag("enabled")]), FREE),
+    ("nel", || json!({ "enabled": true }), Object(&[flag("enabled")]), FREE),
     ("opportunistic_encryption", ON, SWITCH, FREE),
     ("opportunistic_onion", ON, SWITCH, FREE),
     ("orange_to_orange", OFF, SWITCH, ENTERPRISE),
