@@ -26,7 +26,7 @@
   source: Cloudflare's Terraform provider and its Go SDK v0; testing/clients/differences.json
 - operation: "*/dns_records*"
   side: answer
-  at: [/result/content, /result/*/content, /result/data/target, /result/*/data/target]
+  at: [/result/content, /result/*/content, /result/data/target, /result/*/data/target, /result/*/*/content, /result/*/*/data/target]
   flaw: form
   got: '"."'
   why: The root is the target of an MX or SRV record that says that there is no such service.
@@ -117,7 +117,7 @@
   source: Wrangler, which knows 400 of tokens and 971 of too many requests
 - operation: "*/zones/{}/dns_records*"
   side: request
-  at: [/body/content, /body/data/target]
+  at: [/body/content, /body/data/target, /body/*/*/content, /body/*/*/data/target]
   flaw: form
   got: '"."'
   why: The root is the target of an MX or SRV record that says that there is no such service.
@@ -544,6 +544,12 @@
 - operation: "*/access/apps*"
   side: answer
   at: [/result/domain, /result/*/domain]
+  flaw: missing
+  why: An application with only private destinations has no domain.
+  source: Issues 4938 and 5529 of Cloudflare's Terraform provider
+- operation: "PUT */access/apps/{}"
+  side: request
+  at: [/body/domain]
   flaw: missing
   why: An application with only private destinations has no domain.
   source: Issues 4938 and 5529 of Cloudflare's Terraform provider

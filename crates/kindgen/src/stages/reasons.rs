@@ -17,6 +17,11 @@ const GROUPS: &[(&str, &str, &str)] = &[
          directly in Cloudflare, it polls after one minute, then at growing intervals of up to ten minutes.",
     ),
     (
+        "Activation",
+        "Waiting for activation",
+        "The object matches its spec. kflare reads it again after seconds, then at growing intervals of up to ten minutes.",
+    ),
+    (
         "Rejected",
         "Rejected",
         "kflare retries when the spec, the credentials or other relevant state change, and at the periodic resync.",

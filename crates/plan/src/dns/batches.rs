@@ -14,6 +14,9 @@ use super::plan::{HostOutcome, HostPlan};
 use super::write::RecordWrite;
 use crate::model::{Outcome, batch};
 
+/// The error for the deletion of the record of a zone's fallback origin.
+const FALLBACK_ORIGIN: i64 = 1039;
+
 /// Cloudflare's rejection of the writes for one host.
 #[derive(Clone, Debug)]
 pub(crate) struct HostRejection {
@@ -190,7 +193,11 @@ impl<E> Batches<E> {
         }
         let is_removal = matches!(plan.outcome, HostOutcome::LetGo { .. });
         self.star_refused |= !is_removal && plan.host.starts_with("*.");
-        self.refused.insert(plan.host.clone(), HostRejection { writes, why: refusal.text(), limit: None });
+        let mut why = refusal.text();
+        if refusal.has_code(FALLBACK_ORIGIN) {
+            why.push_str("; first change spec.fallbackOrigin of the zone's ZoneSettings, because customers' hosts depend on it");
+        }
+        self.refused.insert(plan.host.clone(), HostRejection { writes, why, limit: None });
     }
 
     fn zone_is_full(&mut self, rejected: HostPlan, why: String) {

@@ -12,6 +12,7 @@ mod balancers;
 mod cached_tunnel;
 mod closing;
 mod connector;
+mod custom_hostnames;
 pub(super) mod customer_hosts;
 pub mod dependents;
 mod desired;

@@ -7,7 +7,7 @@ use kinds::{Key, Resource};
 
 use super::balancers::TunnelOrigins;
 use super::cached_tunnel::CachedTunnel;
-use super::customer_hosts::CustomHostnames;
+use super::custom_hostnames::CustomHostnames;
 use super::digested::Digested;
 use super::store::Store;
 use super::tunnels::TunnelSource;

@@ -22,8 +22,7 @@ fn about_page_rules(summary: &str) -> String {
 
 #[test]
 fn a_page_rule_without_an_exact_equivalent_is_named() {
-    // One rule has a TTL that the API's schema does not allow, so that its manifest is invalid too.
-    in_world(Options { schemas: false, ..Options::default() }, async |world| {
+    in_world(Options::default(), async |world| {
         let forward = |url: &str| json!({"url": url, "status_code": 301});
         let rules = [
             ("example.com/good", "ssl", json!("full")),
@@ -33,7 +32,7 @@ fn a_page_rule_without_an_exact_equivalent_is_named() {
             ("*.example.com/c/*.txt", "forwarding_url", forward("https://example.net/$1/$2")),
             ("example.com/d", "cache_level", json!("simplified")),
             ("example.com/e", "waf", json!("off")),
-            ("example.com/f", "edge_cache_ttl", json!(-1)),
+            ("example.com/f", "forwarding_url", forward("")),
             ("example.com/g|example.com/h", "ssl", json!("full")),
             ("example.com/i", "ssl", json!("full")),
         ];

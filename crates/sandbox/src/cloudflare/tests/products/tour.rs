@@ -194,6 +194,9 @@ async fn private_networks(scene: &Scene) {
     ] {
         life_cycle(scene, &account(path), "id", body, &[("PATCH", json!({ "comment": "Office" }))]).await;
     }
+    let destinations = json!([{ "type": "private", "cidr": "10.1.2.3/32" }]);
+    let application = json!({ "type": "self_hosted", "name": "Printer", "destinations": destinations });
+    life_cycle(scene, &account("access/apps"), "id", application.clone(), &[("PUT", application)]).await;
 }
 
 async fn pages(scene: &Scene) {
