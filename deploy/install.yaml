@@ -24997,6 +24997,7 @@ spec:
                 type: string
               sslRecommender:
                 description: Asks Cloudflare for mails that recommend an SSL mode.
+                  Deprecated by Cloudflare.
                 type: boolean
               tieredCache:
                 description: Lets data centers ask others for a file before they ask

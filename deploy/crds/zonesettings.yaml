@@ -470,7 +470,7 @@ spec:
                 - custom
                 type: string
               sslRecommender:
-                description: Asks Cloudflare for mails that recommend an SSL mode.
+                description: Asks Cloudflare for mails that recommend an SSL mode. Deprecated by Cloudflare.
                 type: boolean
               tieredCache:
                 description: Lets data centers ask others for a file before they ask the origin. It is free.

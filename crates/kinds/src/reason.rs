@@ -15,8 +15,7 @@ reasons! {
     /// its account is [frozen](../incident.md), which is also an Event on a route. Resuming reverts what was changed in Cloudflare,
     /// so see `kflare plan --all` before you remove the annotation.
     Paused => None,
-    /// The resource is only observed, and the object in Cloudflare matches the spec. Also an Event on an observed
-    /// Ingress.
+    /// The resource is only observed, and the object in Cloudflare matches the spec. Also an Event on an observed Ingress.
     InSync => None,
     /// The resource is only observed, and managing it would change Cloudflare. The message names the fields. Correct
     /// the spec, or manage the resource to apply it. Also an Event on an observed Ingress.
@@ -47,8 +46,7 @@ reasons! {
     /// Event on a CloudflareAccount: the API rate limit does not allow drift checks as often as configured. The message
     /// gives the interval that is possible. Raise `--drift-check-interval` to at least that value.
     DriftBehind => None,
-    /// Event: an object was changed or deleted outside kflare, and kflare restored it. The log has the old and new
-    /// values.
+    /// Event: an object was changed or deleted outside kflare, and kflare restored it. The log has the old and new values.
     DriftCorrected => None,
     /// The CloudflareAccount that the resource uses, directly or through its parent, does not exist. Create it or
     /// correct the reference.
@@ -200,11 +198,9 @@ reasons! {
     ArgoNotEnabled => Look,
     /// The zone lacks Cloudflare for SaaS. Turn it on in the zone's dashboard, under SSL/TLS and Custom Hostnames.
     SaaSNotEnabled => Look,
-    /// The custom hostname exists, but it or its certificate is not active yet. Send the customer the records in the message,
-    /// which `kflare status HOST` also prints.
+    /// The custom hostname or its certificate is not active yet. Send the customer the records of `kflare status HOST`.
     PendingValidation => Activation,
-    /// Cloudflare has given up on the custom hostname or its certificate, or has blocked it. Check the customer's records,
-    /// then refresh the hostname in the dashboard.
+    /// Cloudflare has blocked the custom hostname or given up on it. Check the customer's records, then refresh it in the dashboard.
     ValidationFailed => Activation + Stalled,
     /// The account has no Zero Trust organization. Open Zero Trust in the Cloudflare dashboard, and choose a team name and a
     /// plan. Cloudflare asks for payment details, but does not charge for the Free plan.

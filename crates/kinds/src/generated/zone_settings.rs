@@ -1491,7 +1491,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "nel",
             wire: "/nel",
             unset: WhenUnset::Kept,
-            initial: Some("{\"enabled\":false}"),
+            initial: Some("{\"enabled\":true}"),
             immutable: false,
             own_call: None,
             sent: Sent::Always,
