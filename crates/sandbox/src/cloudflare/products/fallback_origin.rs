@@ -112,7 +112,7 @@ fn read(world: &World, zone: &str, json: &Value) -> Value {
 
 fn write(world: &mut World, context: &Context<'_>, body: &Value) -> Outcome<Value> {
     let name = body["origin"].as_str().filter(|name| !name.is_empty()).ok_or(MISSING)?.to_ascii_lowercase();
-    if !is_hostname(&name) || !is_in_zone(&name, &world.zones[context.scope].name.to_string()) {
+    if !is_hostname(&name) || !is_in_zone(&name, world.zones[context.scope].name.as_ref()) {
         return Err(OUTSIDE.into());
     }
     let updated_at = stamp(context.now);

@@ -66,7 +66,7 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     judged(&mut out, "both", &saas("web"), Ask::apply(&(own.clone() + &route)));
     judged(&mut out, "the hostname", &(saas("web") + &route), Ask::apply(&own));
     judged(&mut out, "the route", &(saas("web") + &own), Ask::apply(&route));
-    let unnamed = saas("web").replace("fallbackOrigin: web.example.com", "ssl: strict");
+    let unnamed = saas("web").replace("fallbackOrigin: web.example.com", "minTLSVersion: '1.2'");
     judged(&mut out, "the route, with the dashboard's origin", &(unnamed + &own), Ask::apply(&route));
     judged(&mut out, "a server as the origin", &(saas("server") + &server()), Ask::apply(&own));
     judged(
@@ -92,6 +92,9 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
         ! shop.customer.net is new and public
               no AccessApplication covers it
         # the route: [NewPublic]
+        ! shop.customer.net is new and public
+              no AccessApplication covers it
+        # the route, with the dashboard's origin: [NewPublic]
         ! shop.customer.net is new and public
               no AccessApplication covers it
         # a server as the origin: [NewPublic]

@@ -4,16 +4,8 @@ use super::*;
 use crate::cloudflare::{PRODUCTS, is_zone_scoped};
 use crate::fault::{Fault, Target};
 
-#[tokio::test(start_paused = true)]
-async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
-    let scene = Scene::new(Plan::Free);
-    let cloudflare = &scene.cloudflare;
-    cloudflare
-        .put_record(&scene.zone, json!({ "type": "A", "name": "www", "content": "192.0.2.1" }))
-        .unwrap();
-    let tunnel =
-        cloudflare.put_tunnel(ACCOUNT, &json!({ "name": "web", "config_src": "cloudflare" })).unwrap();
-    cloudflare.configure_tunnel(&tunnel, &json!({ "ingress": [{ "service": "http_status:404" }] })).unwrap();
+/// An object and an edit for each product that is no plain collection.
+fn other_examples() -> Vec<(&'static str, Value, Value)> {
     let edits = [
         ("r2", json!({ "name": "aaa" }), "storage_class", json!("InfrequentAccess")),
         ("r2-domain", json!({ "domain": "r2.example.com" }), "enabled", json!(false)),
@@ -43,8 +35,20 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         ("hostname-route", json!({ "hostname": "a.internal" }), "comment", json!("b")),
         ("load-balancer", json!({ "name": "lb.example.com" }), "proxied", json!(true)),
     ];
-    let edits = edits.map(|(product, json, field, value)| (product, json, json!({ field: value })));
-    let edits: Vec<_> = examples().chain(edits).collect();
+    edits.map(|(product, json, field, value)| (product, json, json!({ field: value }))).into()
+}
+
+#[tokio::test(start_paused = true)]
+async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
+    let scene = Scene::new(Plan::Free);
+    let cloudflare = &scene.cloudflare;
+    cloudflare
+        .put_record(&scene.zone, json!({ "type": "A", "name": "www", "content": "192.0.2.1" }))
+        .unwrap();
+    let tunnel =
+        cloudflare.put_tunnel(ACCOUNT, &json!({ "name": "web", "config_src": "cloudflare" })).unwrap();
+    cloudflare.configure_tunnel(&tunnel, &json!({ "ingress": [{ "service": "http_status:404" }] })).unwrap();
+    let edits: Vec<_> = examples().chain(other_examples()).collect();
     for (product, json, edit) in &edits {
         let scope = if is_zone_scoped(product) { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
