@@ -57,7 +57,7 @@ fn a_page_rule_without_an_exact_equivalent_is_named() {
               *.example.com/c/*.txt in example.com: no single field of a request has the text of both of its wildcards
               example.com/d in example.com: a CacheRule cannot set the cache level simplified
               example.com/e in example.com: kflare knows no exact equivalent of its setting waf
-              example.com/f in example.com: its manifest would be invalid: spec.edgeTTL.default: Invalid value: -1: spec.edgeTTL.default in body should be greater than or equal to 0
+              example.com/f in example.com: its manifest would be invalid: spec.fromValue.targetURL.value: Invalid value: "": spec.fromValue.targetURL.value in body should be at least 1 chars long
               example.com/g|example.com/h in example.com: it is not known which URLs it matches
               example.com/i in example.com: it is not known which of its URLs example.com/g|example.com/h takes first
               example.org/* in example.org: excluding the Page Rules before it takes an expression of more than 4096 characters"#]].assert_eq(&about_page_rules(&output.summary));
