@@ -49,6 +49,22 @@ tests:
           - labels: 'ALERTS{alertname="KflareHostDown",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="BackendUnavailable"}'
             value: 1
 
+  - name: A customer's pending validation raises no alert, whether or not its host has worked
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="new.customer.net"}'
+        values: 0x30
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="new.customer.net",kind="CustomHostname",object_namespace="shop",object_name="new",reason="PendingValidation"}'
+        values: 1x30
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="old.customer.net"}'
+        values: 1x4 0x25
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="old.customer.net",kind="CustomHostname",object_namespace="shop",object_name="old",reason="PendingValidation"}'
+        values: _x5 1x25
+    promql_expr_test:
+      - expr: ALERTS{alertname=~"KflareHostDown|KflareHostNeverWorked"}
+        eval_time: 25m
+        exp_samples: []
+
   - name: HostDown fires once for each tunnel that is down, and for each host of a zone
     interval: 1m
     input_series:
