@@ -195,7 +195,9 @@ async fn private_networks(scene: &Scene) {
         life_cycle(scene, &account(path), "id", body, &[("PATCH", json!({ "comment": "Office" }))]).await;
     }
     let destinations = json!([{ "type": "private", "cidr": "10.1.2.3/32" }]);
-    let application = json!({ "type": "self_hosted", "name": "Printer", "destinations": destinations });
+    // kflare repeats the defaults that it has read, which only the schema with a domain knows.
+    let application = json!({ "type": "self_hosted", "name": "Printer", "destinations": destinations,
+        "app_launcher_visible": true, "enable_binding_cookie": false, "http_only_cookie_attribute": true });
     life_cycle(scene, &account("access/apps"), "id", application.clone(), &[("PUT", application)]).await;
 }
 
