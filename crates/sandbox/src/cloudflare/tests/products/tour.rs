@@ -195,10 +195,11 @@ async fn private_networks(scene: &Scene) {
         life_cycle(scene, &account(path), "id", body, &[("PATCH", json!({ "comment": "Office" }))]).await;
     }
     let destinations = json!([{ "type": "private", "cidr": "10.1.2.3/32" }]);
-    // kflare repeats the defaults that it has read, which only the schema with a domain knows.
-    let application = json!({ "type": "self_hosted", "name": "Printer", "destinations": destinations,
-        "app_launcher_visible": true, "enable_binding_cookie": false, "http_only_cookie_attribute": true });
-    life_cycle(scene, &account("access/apps"), "id", application.clone(), &[("PUT", application)]).await;
+    let application = json!({ "type": "self_hosted", "name": "Printer", "destinations": destinations });
+    // An update repeats the defaults that kflare has read, which only the schema with a domain knows.
+    let mut update = application.clone();
+    update["app_launcher_visible"] = json!(true);
+    life_cycle(scene, &account("access/apps"), "id", application, &[("PUT", update)]).await;
 }
 
 async fn pages(scene: &Scene) {
