@@ -9,7 +9,7 @@ use kinds::{Key, Kind, Reason};
 
 use super::aliases::ALIASES_MAX;
 use super::checked::{ACTIVE, Findings, PAUSED};
-use super::customer::Customer;
+use super::custom_hostname::Customer;
 use super::gate::Gate;
 use super::health::{Standby, Standing};
 use super::policies::{Admission, Directory};

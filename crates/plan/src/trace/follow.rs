@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kinds::Reason;
 
 use super::causes::{CauseOrder, Causes};
-use super::customer::Customer;
+use super::custom_hostname::Customer;
 use super::facts::{Facts, is_foreign};
 use super::live::Live;
 use super::login::NO_POLICY;

@@ -43,6 +43,7 @@ mod balancer;
 mod causes;
 mod checked;
 mod compare;
+mod custom_hostname;
 mod customer;
 pub mod declared;
 mod destination;

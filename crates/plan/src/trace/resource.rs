@@ -16,7 +16,7 @@ use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
 use super::access_rules::{LoginMethod, Reference, Rules};
-use super::customer::CustomHostname;
+use super::custom_hostname::CustomHostname;
 use super::facts::{Zone, ZoneState, is_attachment};
 use super::health::{Problem, Standby, Standing};
 use super::policies::{Group, Policies, Policy};

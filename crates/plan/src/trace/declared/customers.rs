@@ -6,7 +6,7 @@ use kinds::{Key, Reason};
 
 use super::directory::Resources;
 use crate::model::resources::zone_kind;
-use crate::trace::customer::Customer;
+use crate::trace::custom_hostname::Customer;
 use crate::trace::facts::{Facts, push};
 use crate::trace::resource::Details;
 use crate::trace::result::Health;
