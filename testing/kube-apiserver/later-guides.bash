@@ -260,6 +260,8 @@ guides_with_steps_are_followed() {
     # The third needs the Prometheus Operator's CRD, so testing/monitoring/probe-schema runs its command.
     # The last two need another controller, so `.ci/full traefik` takes the same steps with a real one.
     local exempt=(migrate-from-strrl.md sandbox.md alerts.md ingress-controller.md ingress-nginx.md)
+    # Its upgrade needs a release of the Go kflare, which a check of its own sets up and upgrades.
+    exempt+=(migrate-from-go-kflare.md)
     for page in docs/*.md; do
         # All shell blocks of the page, without its manifests.
         steps_of "$page" '^' '^' '^(#[^\n]*\n)*apiVersion:' >"$scratch/steps" || continue
