@@ -21,8 +21,10 @@ is_gone() {
     names=$(k get --ignore-not-found -o name "$@") && [ -z "$names" ]
 }
 ready() { eventually "Ready: $*" k wait --for=condition=Ready --timeout=0 "$@"; }
-# Deleting these two samples would wait, for the widget's key and for the verified address.
-confirm_deletion_of_samples() { quietly annotate turnstilewidgets,emailroutingaddresses --all kflare.dev/deletion-policy=delete; }
+# Deleting these samples would wait, for the widget's key, the verified address and the active hostname.
+confirm_deletion_of_samples() {
+    quietly annotate turnstilewidgets,emailroutingaddresses,customhostnames --all kflare.dev/deletion-policy=delete
+}
 
 control() { curl --silent --show-error --fail --request "$1" "$control_url/$2" "${@:3}"; }
 cloudflare_has() { control GET objects | grep -F -- "$1"; }

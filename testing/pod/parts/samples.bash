@@ -19,8 +19,8 @@ holds "the samples are Ready, so kflare resolves names and trusts the private CA
 eventually "the Tunnel's connector is available" has_rolled_out -n default deployment/web-cloudflared
 holds "the connector of a Tunnel is available in a restricted namespace"
 
-# These two would wait, for the widget's key and for the verified address.
-quietly kubectl annotate turnstilewidgets,emailroutingaddresses --all kflare.dev/deletion-policy=delete
+# These would wait, for the widget's key, the verified address and the active hostname.
+quietly kubectl annotate turnstilewidgets,emailroutingaddresses,customhostnames --all kflare.dev/deletion-policy=delete
 uninstall
 [ "$(control GET objects)" = "[]" ] || fail "Cloudflare still has: $(control GET objects)"
 cloudflare '[.. | objects | select(has("deleted_at")) | .deleted_at] | length == 2 and all' >/dev/null || fail "a tunnel was not deleted"
