@@ -22892,6 +22892,8 @@ spec:
           Worker. Cloudflare creates a read-only DNS record and a certificate for
           it, and needs an active zone. `Ready` is true when the hostname is attached
           to the Worker in the spec. The certificate can take some minutes longer.
+          If the hostname is disabled in the dashboard, it stays so, and the message
+          warns of it.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'

@@ -44,7 +44,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A WorkerCustomDomain sends every request for a hostname to a Worker. Cloudflare creates a read-only DNS record and a certificate for it, and needs an active zone. `Ready` is true when the hostname is attached to the Worker in the spec. The certificate can take some minutes longer.
+        description: A WorkerCustomDomain sends every request for a hostname to a Worker. Cloudflare creates a read-only DNS record and a certificate for it, and needs an active zone. `Ready` is true when the hostname is attached to the Worker in the spec. The certificate can take some minutes longer. If the hostname is disabled in the dashboard, it stays so, and the message warns of it.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -26,7 +26,10 @@ pub(super) fn answering(
         return Some(format!("the Worker {script}"));
     }
     let domain = |product| cloudflare.objects_of(product).into_iter().find(|domain| domain.key == asked.host);
-    if let Some(domain) = domain("worker-domain") {
+    // API schema, `workers_Domain`: a disabled hostname is not routed to the Worker.
+    if let Some(domain) = domain("worker-domain")
+        && domain.json["enabled"] != false
+    {
         return Some(format!("the Worker {}", text(&domain.json, "service")));
     }
     // Docs, `r2/buckets/public-buckets`: a disabled domain gives no access to the bucket.

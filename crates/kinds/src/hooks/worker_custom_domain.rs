@@ -24,7 +24,16 @@ pub static HOOKS: Hooks = hooks! {
         stays_public: |spec| Some(format!("the Worker is still public at https://{}", text(spec, "hostname"))),
     }
     tenancy { host: |it, _| domain_name::url_host(it["hostname"].as_str()?) }
+    messages { waits_for }
 };
+
+/// Enabling the hostname again would publish a Worker that somebody has taken offline, so kflare only reports it.
+fn waits_for(domain: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
+    if domain["enabled"] != false {
+        return None;
+    }
+    Some("the hostname is disabled in Cloudflare, so its requests do not reach the Worker; enable it in the Worker's settings in the dashboard".to_owned())
+}
 
 /// Returns the normalized hostname in a field of the spec, unless it is outside the zone of `zoneRef`.
 pub(super) fn host_in_zone(spec: &Value, field: &str, parents: &Parents<'_>) -> Result<String, SpecError> {
