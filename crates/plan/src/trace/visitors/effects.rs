@@ -2,6 +2,7 @@
 
 use super::change::{Effect, Question};
 use super::visit::{Gets, Visit};
+use crate::model::MemberId;
 use crate::model::finding::Entry;
 use crate::trace::result::Access;
 
@@ -21,6 +22,8 @@ pub(super) struct OfHost<'h> {
     pub(super) awaits_record: bool,
     /// Whether it was a customer's host whose origin no manifest describes, which may well be a tunnel without a rule for it.
     pub(super) had_unknown_origin: bool,
+    /// The CustomHostname that takes its requests afterwards.
+    pub(super) custom_hostname: Option<&'h MemberId>,
     /// Whether its address afterwards is one at which no server answers.
     pub(super) has_placeholder: bool,
     /// Why a Gateway no longer accepts a route that asks for it.
@@ -137,6 +140,18 @@ fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference>
         (Gets::Error, _) if will.is_diverted && host.awaits_record => None,
         (Gets::Error | Gets::Missing | Gets::Unpublished, _) if will.is_asked && !host.is_dropped => {
             effect(Effect::Down, &will.cause)
+        }
+        // It has lost no rule, so its origin has changed while the CustomHostname still asks for it.
+        (Gets::Nothing, _)
+            if was.server.url.is_none()
+                && let Some(id) = host.custom_hostname =>
+        {
+            effect(
+                Effect::Down,
+                &format!(
+                    "the origin of {id} leads to a tunnel that has no rule for it; name the host in a route"
+                ),
+            )
         }
         (Gets::Error | Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => match host.refusal {
             Some(why) => effect(Effect::Down, why),

@@ -147,9 +147,12 @@ impl<'e> Edit<'e> {
     /// Returns the CustomHostname that a host loses, unless a record in one of our zones takes its place.
     fn lost_custom_hostname(self, host: &str) -> Option<&'e MemberId> {
         let Moment { facts, live } = self.after;
-        let customer = self.before.facts.customer(host).filter(|_| facts.customer(host).is_none())?;
+        let customer = self.before.facts.customer(host)?;
         let asks_for_record = facts.hosts.get(host).is_some_and(|named| named.asks_for_record());
-        (!asks_for_record || live.lacks_zone(host)).then_some(&customer.id)
+        if facts.customer(host).is_some() || asks_for_record && !live.lacks_zone(host) {
+            return None;
+        }
+        Some(&customer.id)
     }
 
     /// Returns the host at which the route or the site of a request had a login.
@@ -201,10 +204,12 @@ impl<'e> Edit<'e> {
             {
                 Some(format!("{} goes, but its record stays", domain.link.name))
             }
-            (None, _) => {
-                let lost = self.lost_custom_hostname(host).filter(|_| after.lists(host));
-                lost.map(|id| format!("{id} goes, but a route still asks for the host"))
-            }
+            (None, _) => match self.lost_custom_hostname(host) {
+                Some(id) if after.lists(host) => {
+                    Some(format!("{id} goes, but a route still asks for the host"))
+                }
+                _ => None,
+            },
         };
         let is_dropped = before.lists(host) && !after.lists(host);
         let has_route =
@@ -219,6 +224,7 @@ impl<'e> Edit<'e> {
             is_dropped,
             awaits_record,
             had_unknown_origin,
+            custom_hostname: after.facts.customer(host).map(|customer| &customer.id),
             has_placeholder,
             outside_alias,
             refusal,

@@ -79,6 +79,9 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     judged(&mut out, "another method", &served, Ask::apply(&edit));
     judged(&mut out, "an origin without a record", &served, Ask::apply(&saas("gone")));
     judged(&mut out, "an origin past the tunnel", &(served.clone() + &server()), Ask::apply(&saas("server")));
+    let unrouted = saas("server") + &server() + &own;
+    judged(&mut out, "a tunnel as the origin, without a route", &unrouted, Ask::apply(&saas("web")));
+    judged(&mut out, "the route is deleted", &served, Ask::delete(&route));
     let removed = saas("web").replace("web.example.com", "''");
     judged(&mut out, "no origin", &served, Ask::apply(&removed));
     judged(&mut out, "deleted", &served, Ask::delete(&own));
@@ -108,6 +111,12 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
         # an origin past the tunnel: [Down]
         ! shop.customer.net goes down
               DNS (origin server.example.com, DNSRecord default/server): it does not lead to the tunnel of Ingress default/shop; point it there, or choose another origin
+        # a tunnel as the origin, without a route: [Down]
+        ! shop.customer.net goes down
+              the origin of CustomHostname default/shop leads to a tunnel that has no rule for it; name the host in a route
+        # the route is deleted: []
+          shop.customer.net is withdrawn
+              no manifest asks for it
         # no origin: [Down]
         ! shop.customer.net goes down
               Zone (CustomHostname default/shop): its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings
