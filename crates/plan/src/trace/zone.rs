@@ -70,7 +70,7 @@ pub(super) fn link(
     let is_sandbox = facts.surroundings.is_sandbox;
     let missing = reported.with(Reason::ZoneNotFound).map(|health| Health {
         message: format!(
-            "{}; correct the host, or add the zone to the account and the token",
+            "{}; correct the host, add the zone to the account and the token, or give a customer's host a CustomHostname",
             health.message
         ),
         ..health

@@ -137,8 +137,8 @@ fn each_broken_route_is_named_with_its_fix() {
                                           default/gone does not exist; correct the Ingress or the Service
             FAIL  far.example.net       public: Zone (no Zone resource): ZoneNotFound: host "far.example.net"
                                           is not in any zone that the API token can access, so no DNS record is
-                                          created; correct the host, or add the zone to the account and the
-                                          token
+                                          created; correct the host, add the zone to the account and the token,
+                                          or give a customer's host a CustomHostname
 
             Trace a host with `kflare status HOST`.
             9 of 12 hosts broken.
