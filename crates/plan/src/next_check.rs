@@ -50,7 +50,8 @@ pub(crate) fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> Next
         // A creating annotation that remains is removed once this status is written, or else after it has expired.
         let is_labelled = |id: &str| member.kind.identity.label.is_some() && claim::awaits_status(member, id);
         let awaits_status = member.kind.external_id(&member.object).is_some_and(is_labelled);
-        return match CreateIntent::of(&member.object).filter(|_| !policy::is_observed(member)) {
+        let intent = if policy::is_observed(member) { None } else { CreateIntent::of(&member.object) };
+        return match intent {
             Some(_) if awaits_status => NextCheck::Now(member.class),
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
             None => {

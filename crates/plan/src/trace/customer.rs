@@ -21,7 +21,10 @@ impl Facts {
         // A host in one of our own zones follows its record, unless that is the customer's CNAME.
         let is_alias = self.cnames.get(host).is_some_and(|target| !target.ends_with(TUNNEL_DOMAIN));
         let has_own_record = named.is_some_and(|named| named.asks_for_record());
-        (!has_own_record || is_alias && customer.hostname.is_active).then_some(customer)
+        if has_own_record && !(is_alias && customer.hostname.is_active) {
+            return None;
+        }
+        Some(customer)
     }
 }
 
@@ -70,7 +73,7 @@ impl Customer {
             )),
             _ => None,
         };
-        if let Some(record) = way.links.get_mut(1).filter(|_| is_declared) {
+        if is_declared && let Some(record) = way.links.get_mut(1) {
             record.name = format!("origin {origin}, {}", record.name);
             record.health =
                 record.health.clone().or_worse(problem.map(|why| Health::down(Reason::HostNotServed, why)));

@@ -17,7 +17,10 @@ use crate::ownership::{adopt, conflict, registration};
 fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
     // The annotation alone never makes a deletion delete a rule.
     let may_adopt = || !member.object.is_deleting() && context::for_apply(member).is_ok();
-    let asked = policy::asked_rule(&member.object).filter(|_| may_adopt()).map(|(_, asked)| asked);
+    let asked = match policy::asked_rule(&member.object) {
+        Some((_, id)) if may_adopt() => Some(id),
+        _ => None,
+    };
     let was_adopted = |rule: &&Value| {
         asked.is_none()
             && registration::reclaimable(member, text(rule, "id"))

@@ -22,23 +22,26 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {
     for resource in all.iter() {
         if let Details::FallbackOrigin { zone, origin } = &resource.details {
             fallbacks.extend(domain(zone).map(|domain| (domain, origin)));
-            facts.aliases.extend((!origin.is_empty()).then(|| origin.clone()));
+            if !origin.is_empty() {
+                facts.aliases.insert(origin.clone());
+            }
         }
     }
     for resource in all.iter() {
         let Details::CustomHostname(hostname) = &resource.details else { continue };
         let mut hostname = (**hostname).clone();
         let mut health = hostname.validation.take().unwrap_or_else(|| all.health(resource));
-        match domain(&hostname.zone)
-            .and_then(|domain| fallbacks.get(&domain))
-            .filter(|_| hostname.origin.is_none())
-        {
-            Some(origin) if origin.is_empty() => {
+        let fallback = domain(&hostname.zone).and_then(|domain| fallbacks.get(&domain));
+        match (&hostname.origin, fallback) {
+            (Some(custom), _) => {
+                facts.aliases.insert(custom.clone());
+            }
+            (None, Some(origin)) if origin.is_empty() => {
                 let why = "its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings";
                 health = Health::down(Reason::HostNotServed, why);
             }
-            Some(origin) => hostname.origin = Some((*origin).clone()),
-            None => facts.aliases.extend(hostname.origin.clone()),
+            (None, Some(origin)) => hostname.origin = Some((*origin).clone()),
+            (None, None) => {}
         }
         let named = facts.host_mut(&hostname.host);
         push(&mut named.customers, Customer { id: resource.id.clone(), health, hostname });
