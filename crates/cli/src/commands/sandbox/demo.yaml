@@ -65,3 +65,20 @@ apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata: {name: handbook, namespace: default}
 spec: {zoneRef: {name: example-com}, name: handbook, type: CNAME, content: handbook.pages.dev, proxied: true}
+---
+# The sample CustomHostname, with an origin and a route.
+apiVersion: kflare.dev/v1alpha1
+kind: CustomHostname
+metadata: {name: shop, namespace: default}
+spec: {zoneRef: {name: example-com}, hostname: shop.customer.net, customOriginServer: shop.example.com}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: customer, namespace: default}
+spec:
+  ingressClassName: cloudflare-tunnel
+  rules:
+  - host: shop.customer.net
+    http:
+      paths:
+      - {path: /, pathType: Prefix, backend: {service: {name: shop, port: {number: 80}}}}

@@ -20,7 +20,7 @@ const ERRORS_SHOWN: usize = 10;
 /// It has its own directory, so that the other samples can be applied to a cluster without Gateway API.
 const GATEWAY_SAMPLE: &str = include_str!("../../../../../deploy/samples/gateway/gateway.yaml");
 
-/// What the samples lack for each of their hosts to work.
+/// What the samples lack for each of their hosts to work. An object in it replaces the sample of the same name.
 const DEMO: &str = include_str!("demo.yaml");
 
 /// Returns the samples and, for the demo, what completes them. The stand-in CRDs are applied like a manifest, so
@@ -30,7 +30,9 @@ pub(super) fn samples(is_demo: bool) -> anyhow::Result<Vec<Manifest>> {
     if is_demo {
         manifests.extend(manifest::parse("gateway-crds.yaml", gateway::CRDS_YAML)?);
         manifests.extend(manifest::parse("gateway.yaml", GATEWAY_SAMPLE)?);
-        manifests.extend(manifest::parse("demo.yaml", DEMO)?);
+        let additions = manifest::parse("demo.yaml", DEMO)?;
+        manifests.retain(|sample| additions.iter().all(|addition| addition.title() != sample.title()));
+        manifests.extend(additions);
     }
     Ok(manifests)
 }
