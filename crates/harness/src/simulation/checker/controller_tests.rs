@@ -125,6 +125,20 @@ fn a_younger_namespace_does_not_publish_a_host() {
 }
 
 #[test]
+fn a_custom_hostname_lets_only_its_namespace_publish_only_its_host() {
+    let is_found = |namespace: &str, host: &str| {
+        let metadata = json!({ "namespace": namespace, "name": "customer" });
+        let spec = json!({ "zoneRef": { "name": "example-com" }, "hostname": host });
+        let hostname = apply(kinds::names::API_VERSION, "CustomHostname", &metadata, &spec);
+        let steps = [ingress("kflare-system/nas", HOST, "/nas", &json!({})), hostname, public("/shop")];
+        after_writing(&steps, &[("^/shop", TRAEFIK)]).contains("reaches Ingress default/site")
+    };
+    assert!(!is_found("default", HOST));
+    assert!(is_found("kflare-system", HOST));
+    assert!(is_found("default", "other.example.com"));
+}
+
+#[test]
 fn only_the_limits_that_the_manual_names_are_excused() {
     let is_found =
         |other: String, rule: &str| !after_writing(&[public("/app"), other], &[(rule, TRAEFIK)]).is_empty();
