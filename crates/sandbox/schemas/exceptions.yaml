@@ -430,6 +430,13 @@
   flaw: enum
   why: The general schema of a setting lacks those that have a route of their own, such as fonts, and a few others, such as ech.
   source: Cloudflare's documentation, and version 4 of its Terraform provider
+- operation: "PATCH /zones/{}/settings/{}"
+  side: request
+  at: [/body/value]
+  flaw: unknown
+  got: '"example.com"'
+  why: The general schema of a setting lacks the text of transformations_allowed_origins. The tests send this one.
+  source: The document's own route for that setting
 - operation: "*/access/*"
   side: answer
   at: [/errors/*/error]

@@ -1,6 +1,7 @@
 //! Tests of zone settings, bot management and Email Routing.
 
 use super::*;
+use crate::cloudflare::tests::schemas::looked_at;
 
 impl Scene {
     async fn in_zone(&self, method: &str, path: &str, body: Value) -> Got {
@@ -36,6 +37,9 @@ pub(super) async fn tour(scene: &Scene) {
                 ("PATCH", format!("cache/{id}"), json!({ "value": "on" }))
             }
             "ssl_recommender" => ("PATCH", format!("settings/{id}"), json!({ "enabled": value })),
+            "transformations_allowed_origins" => {
+                ("PATCH", format!("settings/{id}"), json!({ "value": "example.com" }))
+            }
             _ => ("PATCH", format!("settings/{id}"), json!({ "value": value })),
         });
     }
@@ -49,6 +53,17 @@ pub(super) async fn tour(scene: &Scene) {
     scene.ask("POST", &format!("/zones/{zone}/email/routing/dns"), json!({})).await.ok();
     scene.get(&format!("/zones/{zone}/dns_records")).await.ok();
     scene.delete(&format!("/zones/{zone}/email/routing/dns")).await.ok();
+}
+
+#[test]
+fn the_excused_list_of_origins_excuses_no_other_value() {
+    let fits = |id: &str, value: &str| {
+        let (uri, body) = (format!("/zones/z/settings/{id}"), json!({ "value": value }));
+        let violations = looked_at("kflare/1", http::Method::PATCH, &uri, &body, &Value::Null);
+        violations.iter().all(|violation| violation.pointer != "/body/value")
+    };
+    assert!(fits("transformations_allowed_origins", "example.com"));
+    assert!(!fits("ssl", "example.org"));
 }
 
 #[tokio::test(start_paused = true)]
