@@ -2,6 +2,7 @@
 //! an expression and whether it matches anywhere in a decoded path. It does not report match positions or captures.
 
 mod escape;
+mod examples;
 mod parser;
 mod program;
 mod ranges;
@@ -90,6 +91,14 @@ impl PathExpression {
     #[must_use]
     pub fn matches(&self, path: &[u8]) -> bool {
         program::matches(&self.0, path)
+    }
+
+    /// Returns some paths for each way in which an expression matches. It has none if it is invalid or has too many ways.
+    #[must_use]
+    pub fn examples(expression: &str) -> Vec<String> {
+        let Ok(compiled) = Self::parse(expression) else { return Vec::new() };
+        let Ok(tree) = parser::parse(expression) else { return Vec::new() };
+        examples::candidates(&tree).into_iter().filter(|path| compiled.matches(path.as_bytes())).collect()
     }
 
     /// The number of the automaton's states.
