@@ -71,6 +71,8 @@ excuses! {
     OtherLogin: "a standby did not know who may enter, because the cluster that writes the login had other policies for it",
     TwinZone: "the account had two zones of one name, which Cloudflare does not allow",
     UnseenLogin: "a plan changed who may enter a host that has no record, so the edge could not confirm it",
+    PlannedGateway: "a plan judged a path by the routes of a published Gateway, which the edge does not follow",
+    RefusedLogin: "a plan moved an application to a host in none of the zones, which Cloudflare then refused",
     DroppedRule: "a plan called a path new that had answered 500 beside a Warning about a dropped rule",
     // Cloudflare has no call that makes both changes.
     AddressMove: "a host had no Access application for one call, between the one that gave it up and the one that took it",

@@ -1,14 +1,14 @@
 //! Reads what Cloudflare has on the way of each host, for the host check, `kflare check` and `kflare plan`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
 use cf_api::error::{ApiError, Class as ErrorClass};
 use cf_api::token::Secret;
-use kinds::Key;
 use kinds::names::routing::{
     APPLICATION_KIND, BUCKET_KIND, PAGES_KIND, POOL_KIND, PUBLISHER_KIND, TUNNEL_KIND, WORKER_KIND,
 };
+use kinds::{Key, Kind, Resource};
 use plan::model::{CredId, MemberId, Read, ReadFault, ReadResponse, ReadTarget, unexpected_response};
 use plan::routing::model::{DefaultTunnelAccess, RoutingConfig, account_kind, zone_kind};
 use plan::trace::Facts;
@@ -74,6 +74,11 @@ impl<'c> HostReader<'c> {
     /// Adds the zones below the wildcards of its applications.
     pub(crate) fn add_wildcards(&mut self, facts: &Facts) {
         self.wanted.add_wildcards(facts);
+    }
+
+    /// Adds the zones whose MX records an edit changes.
+    pub(crate) fn add_mail(&mut self, resources: &[(&'static Kind, Resource)], written: &BTreeSet<MemberId>) {
+        self.wanted.add_mail(resources, written);
     }
 
     /// Also asks for the policies and groups of the logins that were made in the dashboard.

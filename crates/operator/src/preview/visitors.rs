@@ -155,7 +155,8 @@ impl Ended {
     /// Compares each host with its state in the world that the manifests were applied to, and with the `baseline`.
     pub async fn visitors(self, before: World, baseline: Option<Baseline<'_>>, config: &Config) -> Visitors {
         let (earlier, mut reader) = (self.count.get(), HostReader::new(&self.context));
-        let interruptions = self.overlay.interruptions();
+        let (interruptions, (written, policies)) = (self.overlay.interruptions(), self.written());
+        reader.add_mail(&before.objects, &written);
         let clusters = [shared(before, config), Arc::clone(&self.context.shared)];
         let unread_holders = self.add_holders(&clusters[0]).await;
         let [mut old, mut new] = clusters.each_ref().map(|cluster| facts_of(cluster, &clusters[1]));
@@ -204,7 +205,6 @@ impl Ended {
         }
         unread.sort();
         unread.dedup();
-        let (written, policies) = self.written();
         let edit = Edit { before, after, written: &written, policies: &policies, has_default_tunnel };
         let (view, anyway) = match baseline.as_ref().zip(base_live.as_ref()) {
             Some(((facts, baseline), live)) => baseline.split(edit, Moment { facts, live }),
@@ -225,7 +225,8 @@ impl Baseline<'_> {
         };
         let mut policies = edit.policies.to_vec();
         policies.retain(|(policy, _)| !self.same_writes.contains(policy));
-        split_by_cause(edit.view(), &pending, Edit { before: base, policies: &policies, ..edit }.view())
+        let relative = Edit { before: base, policies: &policies, ..edit }.view();
+        split_by_cause(edit.before, edit.view(), &pending, relative)
     }
 }
 

@@ -81,6 +81,7 @@ fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
         asked_by,
         start: String::new(),
         is_exact: false,
+        expression: None,
         end: End::Unknown,
         admission: String::new(),
         login_gap: None,

@@ -17,6 +17,8 @@ pub(super) struct Request<'f> {
     /// The text that their paths start with.
     pub(super) start: String,
     pub(super) is_exact: bool,
+    /// The expression of their rule, if `start` may not be a path that it matches.
+    pub(super) expression: Option<&'f str>,
     /// The tunnel rule that serves them.
     pub(super) rule: Option<&'f Rule>,
 }
@@ -26,7 +28,7 @@ impl<'f> Request<'f> {
         let label = if ["", "/*"].contains(&label) { "/" } else { label };
         let start = label.trim_end_matches('*').to_owned();
         let rule = rules.first(&start).filter(|rule| rule.serves());
-        Self { label: label.to_owned(), start, is_exact, rule }
+        Self { label: label.to_owned(), start, is_exact, expression: None, rule }
     }
 
     pub(super) fn of_rule(rule: &'f Rule) -> Self {
@@ -47,16 +49,19 @@ impl<'f> Request<'f> {
         {
             start.push('~');
         }
-        let suffix = match path.kind {
-            PathKind::Exact => " (exact)",
+        let (suffix, expression) = match path.kind {
+            // Its start lacks the final slash.
+            PathKind::Exact if path.text != start && !path.is_for_spellings() => (" (exact)", expression),
+            PathKind::Exact => (" (exact)", None),
             // The expression is kflare's own.
             PathKind::Expression if matches!(rule.backend, Backend::Closed(_)) || path.is_for_spellings() => {
-                ""
+                ("", None)
             }
-            PathKind::Expression => " (regex)",
-            PathKind::Prefix => "",
+            PathKind::Expression => (" (regex)", expression),
+            PathKind::Prefix => ("", None),
         };
-        Self { label: path.text + suffix, start, is_exact: path.kind == PathKind::Exact, rule: Some(rule) }
+        let is_exact = path.kind == PathKind::Exact;
+        Self { label: path.text + suffix, start, is_exact, expression, rule: Some(rule) }
     }
 }
 

@@ -203,6 +203,9 @@ pub struct Trace {
     /// Whether `start` is their whole path.
     #[serde(skip)]
     pub(super) is_exact: bool,
+    /// The expression of their rule, if `start` may not be a path that it matches.
+    #[serde(skip)]
+    pub(super) expression: Option<Box<str>>,
     #[serde(skip)]
     pub(super) end: End,
     /// Why it has its entry in Cloudflare, if that was read.
@@ -256,6 +259,7 @@ impl Trace {
             asked_by,
             start,
             is_exact,
+            expression: None,
             end: End::Unknown,
             admission,
             login_gap,

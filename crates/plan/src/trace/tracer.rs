@@ -346,6 +346,7 @@ impl<'f> Tracer<'f> {
             asked_by,
             start,
             is_exact,
+            expression: request.expression.map(Box::from),
             end,
             admission,
             login_gap: None,

@@ -92,8 +92,17 @@ impl Gate {
                 FailOn::Public | FailOn::NewPublic => (&self.public, Question::Entry),
             };
             let changes = view.changes.iter().filter(|change| effect.applies_to(change));
-            let places = changes.flat_map(|change| unexcused(change, allowed));
-            failures.extend(named(places.collect()).map(|hosts| effect.failure(&hosts)));
+            let (of_mail, of_visitors): (Vec<_>, Vec<_>) = changes.partition(|change| change.is_mail);
+            let places = |changes: Vec<_>| {
+                named(changes.into_iter().flat_map(|change| unexcused(change, allowed)).collect())
+            };
+            failures.extend(places(of_visitors).map(|hosts| effect.failure(&hosts)));
+            failures.extend(places(of_mail).map(|names| {
+                format!(
+                    "--fail-on withdrawn: mail to {names} would no longer arrive; keep an MX record, or pass --allow-withdrawn \
+                     for a name that needs no mail"
+                )
+            }));
             let open = view.unjudged.iter().filter(|open| open.question == question);
             unjudged.extend(open.map(|open| open.host.clone()).filter(|host| !allowed.covers(host, "/")));
         }

@@ -236,6 +236,11 @@ impl Records {
                 self.delegations.entry(name).or_default().insert(canonical(content));
                 return;
             }
+            // The target `.` refuses all mail.
+            "MX" if content != "." => {
+                self.mail.insert(name);
+                return;
+            }
             "A" | "AAAA" => None,
             "CNAME" => {
                 let target = canonical(as_text(&object["content"]));

@@ -2,8 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::hooks::domain_name::canonical;
+use kinds::names::routing::RECORD_KIND;
+use kinds::{Kind, Resource};
+
+use super::reads::Wanted;
 use super::state::{ListedApplication, Live, Logins, Record, TunnelStatus, digest};
 use crate::model::MemberId;
+use crate::model::resources::zone_kind;
 use crate::trace::access_rules::{Reference, Rules};
 use crate::trace::aliases::ALIASES_MAX;
 use crate::trace::facts::{Domain, Facts};
@@ -34,6 +40,26 @@ pub(in crate::trace) fn lost_domain<'f>(
         before.hosts.get(host)?.domains.iter().find(|domain| domain.is_attached && is_written(domain))?;
     let mut remaining = after.hosts.get(host).into_iter().flat_map(|named| &named.domains);
     remaining.all(|domain| !domain.is_attached).then_some(lost)
+}
+
+impl Wanted {
+    /// Adds the zones of the MX records that a dry run has `written`, because those need not have any host.
+    pub fn add_mail(&mut self, resources: &[(&'static Kind, Resource)], written: &BTreeSet<MemberId>) {
+        let mut zones = BTreeSet::new();
+        for (kind, resource) in resources {
+            let is_mail = kind.name == RECORD_KIND && resource.spec["type"] == "MX";
+            if is_mail && written.contains(&MemberId::new(kind, resource.key())) {
+                let references = kind.references.iter().filter(|reference| reference.kind == zone_kind());
+                zones
+                    .extend(references.flat_map(|reference| reference.targets(resource)).map(|(_, key)| key));
+            }
+        }
+        for (kind, resource) in resources {
+            if kind.name == zone_kind() && zones.contains(&resource.key()) {
+                self.hosts.extend(resource.spec_str("/name").map(|name| (canonical(name).into(), true)));
+            }
+        }
+    }
 }
 
 impl Live {
@@ -73,6 +99,14 @@ impl Live {
         names.filter(|name| {
             self.zone_of(name).is_some_and(|zone| self.resolve(zone, name).is_proxied == Some(true))
         })
+    }
+
+    /// The names that have a mail server now, and none at a `later` moment at which their records are known.
+    pub(in crate::trace) fn lost_mail<'l>(&'l self, later: &'l Self) -> impl Iterator<Item = &'l str> {
+        let known = self.records.iter().filter(|(zone, _)| later.records.contains_key(*zone));
+        let names =
+            BTreeSet::from_iter(known.flat_map(|(_, records)| records.mail.iter().map(String::as_str)));
+        names.into_iter().filter(|name| later.records.values().all(|records| !records.mail.contains(*name)))
     }
 
     /// Whether the tokens see no zone at all.

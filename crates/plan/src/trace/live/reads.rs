@@ -58,7 +58,7 @@ pub struct Wanted {
     /// Whether to read the logins of all hosts in their accounts, in place of the tunnels and sites.
     pub has_all_logins: bool,
     /// Each with whether a manifest asks for its record.
-    hosts: BTreeMap<Box<str>, bool>,
+    pub(super) hosts: BTreeMap<Box<str>, bool>,
     /// The hosts that have a LoadBalancer.
     balanced: BTreeSet<String>,
     /// The IDs of the tunnels for which the cluster has rules.

@@ -119,6 +119,8 @@ pub(super) struct Records {
     pub(super) targets: BTreeSet<Arc<str>>,
     /// The names with NS records, each with its name servers.
     pub(super) delegations: BTreeMap<String, BTreeSet<String>>,
+    /// The names with an MX record that accepts mail.
+    pub(super) mail: BTreeSet<String>,
     /// The records that need the address of a name.
     pub(super) dependents: Vec<Dependent>,
     /// The position of one of those for each name on its way.

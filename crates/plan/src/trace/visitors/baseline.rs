@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::change::{VisitorChange, VisitorsView};
+use super::change::{Effect, VisitorChange, VisitorsView};
+use super::visit::Moment;
 
 /// Returns the changes that the manifests cause, and those that happen either way.
 ///
@@ -12,10 +13,16 @@ use super::change::{VisitorChange, VisitorsView};
 ///   manifest makes an edit in the dashboard permanent.
 #[must_use]
 pub fn split_by_cause(
+    present: Moment<'_>,
     planned: VisitorsView,
     pending: &VisitorsView,
-    relative: VisitorsView,
+    mut relative: VisitorsView,
 ) -> (VisitorsView, VisitorsView) {
+    // The baseline assumes that each create succeeds, but nobody loses a host that was never served.
+    relative.changes.retain(|change| {
+        let is_loss = [Effect::Down, Effect::Withdrawn].contains(&change.effect) && !change.is_mail;
+        !is_loss || !present.has_yet_to_serve(&change.host)
+    });
     let pending_changes = BTreeSet::from_iter(pending.changes.iter().map(VisitorChange::key));
     let relative_changes = BTreeSet::from_iter(relative.changes.iter().map(VisitorChange::key));
     let (mut own, mut anyway) = (VisitorsView::default(), VisitorsView::default());

@@ -59,13 +59,33 @@ pub struct VisitorChange {
     /// Whether a manifest asks for the host afterwards.
     #[serde(skip)]
     pub is_listed: bool,
+    /// Whether it is about the name's mail, and not about its visitors.
+    #[serde(skip)]
+    pub is_mail: bool,
 }
 
 impl VisitorChange {
+    /// The change for a name that loses its last MX record.
+    pub(super) fn of_mail(name: &str) -> Self {
+        Self {
+            effect: Effect::Withdrawn,
+            host: name.to_owned(),
+            path: None,
+            entry_before: Entry::Public,
+            entry_after: Entry::Public,
+            message: "it loses its last mail server (MX), so its mail no longer arrives".to_owned(),
+            former_host: None,
+            server: None,
+            paths: vec!["/".to_owned()],
+            is_listed: false,
+            is_mail: true,
+        }
+    }
+
     /// What tells it from the other changes of a view.
     #[must_use]
-    pub fn key(&self) -> (Effect, &str, &[String]) {
-        (self.effect, &self.host, &self.paths)
+    pub fn key(&self) -> (Effect, &str, &[String], bool) {
+        (self.effect, &self.host, &self.paths, self.is_mail)
     }
 }
 

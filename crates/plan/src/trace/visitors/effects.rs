@@ -51,8 +51,16 @@ pub(super) fn differences(
     host: &OfHost<'_>,
     is_moved_in: bool,
 ) -> Vec<Difference> {
+    if was.entry == Entry::Nobody && will.entry == Entry::Nobody {
+        return Vec::new();
+    }
     let Some(so_far) = unreachable_so_far(was, will, host, is_moved_in) else {
-        return Vec::from_iter(of_answer(was, will, host).into_iter().chain(of_entry(was, will)));
+        let mut all = Vec::from_iter(of_answer(was, will, host).into_iter().chain(of_entry(was, will)));
+        // A path whose route is refused goes down, and the route that takes it instead may be a stranger's.
+        if was.gets == Gets::Answer && will.gets == Gets::Error && was.server.object != will.server.object {
+            all.extend(of_namespace(was, will));
+        }
+        return all;
     };
     let mut all = Vec::from_iter(of_new(will, &so_far));
     // A wildcard's login may have covered the name.
@@ -129,6 +137,7 @@ fn unknown_entry(will: &Visit) -> Difference {
 fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference> {
     let effect = |effect, why: &str| Some(Difference::Effect(effect, why.to_owned()));
     match was.gets {
+        _ if was.entry == Entry::Nobody => return None,
         Gets::Answer | Gets::PrivateAddress => {}
         // A change of the operator's settings makes a working rule look like one that no manifest asks for.
         Gets::Error if will.gets == Gets::Answer => return of_namespace(was, will),
@@ -155,6 +164,9 @@ fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference>
         }
         (Gets::Error | Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => match host.refusal {
             Some(why) => effect(Effect::Down, why),
+            None if let Some(id) = host.custom_hostname => {
+                effect(Effect::Withdrawn, &format!("no route asks for it, although {id} stays"))
+            }
             None => effect(Effect::Withdrawn, "no manifest asks for it"),
         },
         (Gets::Answer, _) if was.server.is_worker && host.has_placeholder && !will.server.is_worker => {
@@ -170,21 +182,19 @@ fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference>
 
 fn of_namespace(was: &Visit, will: &Visit) -> Option<Difference> {
     let (old, new) = was.server.service.as_ref().zip(will.server.service.as_ref())?;
-    (old.namespace != new.namespace && !will.server.follows_list(&was.server)).then(|| {
-        Difference::Effect(
-            Effect::OtherNamespace,
-            format!("its visitors get Service {new} in place of {old}"),
-        )
-    })
+    let has_same_controller = will.server.follows_list(&was.server) || was.server.follows_list(&will.server);
+    if old.namespace == new.namespace || has_same_controller {
+        return None;
+    }
+    let why = format!("its visitors get Service {new} in place of {old}");
+    Some(Difference::Effect(Effect::OtherNamespace, why))
 }
 
 /// Compares who may enter. An outage does not matter to that, because it may end at any time.
 fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
     let is_there =
         |visit: &Visit| [Gets::Answer, Gets::Error, Gets::Missing, Gets::Unknown].contains(&visit.gets);
-    // Removing a closed rule opens nothing if no manifest leads its requests anywhere else.
-    let is_unrouted = [Gets::Missing, Gets::Unknown].contains(&will.gets) && will.server.object.is_none();
-    if !is_there(was) || !is_there(will) || will.is_closed || was.is_closed && is_unrouted {
+    if !is_there(was) || !is_there(will) || will.is_closed || leads_nowhere(was, will) {
         return None;
     }
     let admission = will.admission.as_deref().unwrap_or_default();
@@ -217,6 +227,19 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         _ => return None,
     };
     Some(Difference::Effect(effect, why.to_owned()))
+}
+
+/// Whether nothing would answer a request even without its outage, so that losing its login opens nothing.
+fn leads_nowhere(was: &Visit, will: &Visit) -> bool {
+    if will.server.object.is_some() {
+        return false;
+    }
+    match will.gets {
+        Gets::Missing => true,
+        Gets::Unknown => was.is_closed,
+        Gets::Error => was.entry == Entry::Unknown && was.server.url.is_some() && will.server.url.is_none(),
+        Gets::Answer | Gets::Unpublished | Gets::Nothing | Gets::PrivateAddress => false,
+    }
 }
 
 #[cfg(test)]
@@ -266,6 +289,11 @@ mod tests {
             ((Missing, OPEN), (Answer, Anybody), &[NewPublic]),
             ((PrivateAddress, OPEN), (Answer, OPEN), &[NewPublic]),
             ((Nothing, OPEN), (PrivateAddress, OPEN), &[]),
+            ((Missing, Nobody), (Answer, Nobody), &[]),
+            ((Answer, Nobody), (Nothing, OPEN), &[]),
+            ((Answer, Nobody), (Answer, OPEN), &[Public]),
+            ((Missing, Entry::Unknown), (Missing, OPEN), &[]),
+            ((Answer, Entry::Unknown), (Answer, OPEN), &[Public]),
         ] {
             let found = differences(&visit(was), &visit(will), &OfHost::default(), false);
             let effects = found.iter().map(|difference| match difference {

@@ -5,25 +5,28 @@ mod change;
 mod effects;
 mod mentions;
 mod people;
+mod place;
 mod renames;
 mod visit;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kinds::hooks::access_application::split;
 
 pub use self::baseline::split_by_cause;
 pub use self::change::{Direction, Effect, PersonChange, Question, Unjudged, VisitorChange, VisitorsView};
 use self::effects::{Difference, OfHost, differences};
+pub(super) use self::place::UNNAMED;
+use self::place::{Place, with_paths};
 use self::renames::FormerHosts;
 pub use self::visit::Moment;
-pub(super) use self::visit::UNNAMED;
-use self::visit::{Gets, Place, Visit, Visits};
+use self::visit::{Gets, Visit, Visits};
 use super::live::planned::{Resolution, lost_domain};
 use super::services::Service;
 use super::{address, worker};
 use crate::dns::host::matches_pattern;
 use crate::model::MemberId;
+use crate::model::finding::Entry;
 use crate::routing::index::TunnelSource;
 
 /// A dry run, with the moments at its start and at its end.
@@ -60,6 +63,7 @@ impl<'e> Edit<'e> {
             }
         }
         view.people = people::changes(moments, &hosts, &view);
+        view.changes.extend(self.before.live.lost_mail(self.after.live).map(VisitorChange::of_mail));
         view.changes.sort();
         view.unjudged.sort();
         view.unjudged.dedup();
@@ -76,7 +80,8 @@ impl<'e> Edit<'e> {
         let (mut failing, mut is_retained) = (0, false);
         let places = &old.places() | &new.places();
         for place in &places {
-            let (Some(was), Some(mut will)) = (old.at(place), new.at(place)) else { continue };
+            let Some(was) = old.at(place, None) else { continue };
+            let Some(mut will) = new.at(place, was.server.object.as_ref()) else { continue };
             let has_lost_worker = will.gets == Gets::Answer && was.server.is_worker && !will.server.is_worker;
             if (will.gets == Gets::Unknown || has_lost_worker) && self.keeps_its_way(host, place, &was) {
                 (will.gets, will.server.is_worker) = (Gets::Answer, was.server.is_worker);
@@ -88,10 +93,14 @@ impl<'e> Edit<'e> {
             let is_moved_in = was.server.object != will.server.object
                 && (was.server.url.is_none() && self.before.has_foreign_route(host)
                     || former_hosts.was_private(host, place, &will.server));
-            let differences = differences(&was, &will, &of_host, is_moved_in);
-            if !differences.is_empty() || was.gets == Gets::Answer {
+            let mut differences = differences(&was, &will, &of_host, is_moved_in);
+            // A closed path takes all that starts like it. Those paths return to their login when it is published.
+            if was.entry == Entry::Nobody && place.is_beside() {
+                differences.retain(|difference| !matches!(difference, Difference::Effect(Effect::New, _)));
+            }
+            if !differences.is_empty() || was.gets == Gets::Answer && was.entry != Entry::Nobody {
                 noticed.insert(place);
-            } else if was.gets == Gets::Error {
+            } else if [Gets::Answer, Gets::Error].contains(&was.gets) {
                 failing += 1;
             }
             for difference in differences {
@@ -102,8 +111,9 @@ impl<'e> Edit<'e> {
                         continue;
                     }
                 };
-                // Closing an address of a site leaves its other hosts as they are.
-                if effect == Effect::Withdrawn && self.before.facts.is_site_address(host) {
+                // Closing an address of a site leaves its other hosts as they are, but a login there has users who notice.
+                let had_users = was.entry != Entry::Public && will.gets == Gets::Answer;
+                if effect == Effect::Withdrawn && self.before.facts.is_site_address(host) && !had_users {
                     continue;
                 }
                 let former_host = match effect {
@@ -124,6 +134,7 @@ impl<'e> Edit<'e> {
                     server: will.server.object.clone(),
                     paths: vec![place.pattern()],
                     is_listed: self.after.lists(host),
+                    is_mail: false,
                 };
                 changes.push((place, change));
             }
@@ -186,7 +197,7 @@ impl<'e> Edit<'e> {
             return false;
         }
         let with_old_manifests = Moment { facts: self.before.facts, live: self.after.live };
-        Visits::new(with_old_manifests, host).at(place).is_some_and(|visit| visit.gets == Gets::Answer)
+        Visits::new(with_old_manifests, host).at(place, None).is_some_and(|visit| visit.gets == Gets::Answer)
     }
 
     fn of_host(self, host: &str) -> OfHost<'e> {
@@ -256,49 +267,4 @@ impl<'e> Edit<'e> {
 fn uses_default_tunnel(moment: Moment<'_>, host: &str) -> bool {
     let mut routes = moment.facts.hosts.get(host).into_iter().flat_map(|named| &named.routes);
     routes.any(|route| route.tunnel == TunnelSource::Default)
-}
-
-/// Gives each change its path, or merges those that all `noticed` places of their host share. The host has that many other
-/// places, which are `failing` already.
-fn with_paths(
-    changes: Vec<(&Place, VisitorChange)>,
-    noticed: &BTreeSet<&Place>,
-    failing: usize,
-) -> Vec<VisitorChange> {
-    let mut groups = BTreeMap::<_, Vec<_>>::new();
-    for (place, change) in changes {
-        groups.entry((change.effect, change.message.clone())).or_default().push((place, change));
-    }
-    let mut all = Vec::new();
-    for ((effect, _), group) in groups {
-        if group.len() == noticed.len()
-            && (failing == 0 || [Effect::Down, Effect::Withdrawn].contains(&effect))
-        {
-            let paths = BTreeSet::from_iter(group.iter().map(|(place, _)| place.pattern()));
-            // The gate needs the most open one.
-            let most_open =
-                group.into_iter().map(|(_, change)| change).min_by_key(|change| change.entry_after);
-            all.extend(most_open.map(|change| VisitorChange { paths: Vec::from_iter(paths), ..change }));
-            continue;
-        }
-        let places = BTreeSet::from_iter(group.iter().map(|(place, _)| *place));
-        for (place, change) in group {
-            let twin = Place { start: place.start.clone(), is_exact: !place.is_exact };
-            let start = place.start.trim_end_matches(UNNAMED);
-            let path = match (place.is_exact, places.contains(&twin)) {
-                (true, true) => continue,
-                (false, false) if noticed.contains(&twin) => format!("{}/*", start.trim_end_matches('/')),
-                _ => start.to_owned(),
-            };
-            // A closed path takes all that starts with it, and so has two places.
-            let is_same = |said: &&mut VisitorChange| {
-                (said.effect, &said.message, said.path.as_ref()) == (effect, &change.message, Some(&path))
-            };
-            match all.last_mut().filter(is_same) {
-                Some(said) => said.paths.extend(change.paths),
-                None => all.push(VisitorChange { path: Some(path), ..change }),
-            }
-        }
-    }
-    all
 }

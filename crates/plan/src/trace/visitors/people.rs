@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use super::change::{Direction, Effect, PersonChange, VisitorChange, VisitorsView};
 use super::mentions::{self, Mentions};
-use super::visit::{Moment, UNNAMED};
+use super::place::UNNAMED;
+use super::visit::Moment;
 use crate::model::finding::Entry;
 use crate::trace::gate::Answer;
 use crate::trace::people::{Names, People};

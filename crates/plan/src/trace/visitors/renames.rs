@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::CONFIGURATION_KIND;
 
-use super::visit::{Gets, Moment, Place, Server, Visit, Visits};
+use super::place::Place;
+use super::visit::{Gets, Moment, Server, Visit, Visits};
 use crate::model::MemberId;
 use crate::model::finding::Entry;
 use crate::trace::follow::Follower;
@@ -107,7 +108,10 @@ fn served<'m>(
     for host in hosts {
         let visits = Visits::new(moment, host);
         all.extend(
-            visits.places().into_iter().filter_map(|place| Some((*host, place.clone(), visits.at(&place)?))),
+            visits
+                .places()
+                .into_iter()
+                .filter_map(|place| Some((*host, place.clone(), visits.at(&place, None)?))),
         );
     }
     all.retain(|(.., visit)| {

@@ -6,6 +6,7 @@ use kinds::cloudflared::error_status;
 use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Key, Reason};
 
+use super::place::{Place, UNNAMED};
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Step};
 use crate::routing::model::{Path, PathKind};
@@ -16,11 +17,11 @@ use crate::trace::follow::Follower;
 use crate::trace::live::Live;
 use crate::trace::live::planned::Resolution;
 use crate::trace::result::{Access, Link, Outcome, Trace};
-use crate::trace::rule::Asks;
+use crate::trace::rule::{Asks, Rule, Unserved};
 use crate::trace::services::Backend;
 
-/// Ends a path that stands for those that only start like it. No manifest is likely to name such a path.
-pub(in crate::trace) const UNNAMED: char = '~';
+/// Each example of a regular expression is tried against all others, so those of a host with more are taken by their start.
+const EXPRESSIONS_MAX: usize = 32;
 
 /// The outages of a host that was served, and whose objects were then changed in Cloudflare.
 const DRIFT: [Reason; 3] = [Reason::RecordChanged, Reason::RuleChanged, Reason::BalancerChanged];
@@ -45,35 +46,15 @@ impl<'m> Moment<'m> {
         unserved.any(|route| route.asks == Asks::Nothing)
     }
 
+    /// Whether a host has yet to be published, in contrast to one that fails or was changed in Cloudflare.
+    pub(super) fn has_yet_to_serve(self, host: &str) -> bool {
+        let visits = Visits::new(self, host);
+        let mut all = visits.places().into_iter().filter_map(|place| visits.at(&place, None));
+        all.all(|visit| [Gets::Missing, Gets::Unpublished, Gets::Nothing].contains(&visit.gets))
+    }
+
     pub(super) fn lists(self, host: &str) -> bool {
         self.facts.hosts.get(host).is_some_and(|named| named.is_listed)
-    }
-}
-
-/// One path, or all paths below it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Place {
-    pub(super) start: String,
-    pub(super) is_exact: bool,
-}
-
-impl Place {
-    /// Its start, as a user would write it.
-    pub(super) fn pattern(&self) -> String {
-        match self.start.strip_suffix(UNNAMED) {
-            Some(start) if start.ends_with('/') => start.to_owned(),
-            Some(start) => format!("{start}*"),
-            None => self.start.clone(),
-        }
-    }
-
-    /// The path of one of its requests.
-    fn sample(&self) -> String {
-        if self.is_exact || self.start.ends_with(UNNAMED) {
-            self.start.clone()
-        } else {
-            format!("{}/{UNNAMED}", self.start.trim_end_matches('/'))
-        }
     }
 }
 
@@ -146,31 +127,45 @@ pub(super) struct Visits<'m> {
     follower: Follower<'m>,
     /// The worst trace of each place that a manifest names.
     traces: BTreeMap<Place, Trace>,
+    /// The paths that stand for its regular expressions.
+    examples: BTreeSet<Place>,
 }
 
 impl<'m> Visits<'m> {
     pub(super) fn new(moment: Moment<'m>, host: &'m str) -> Self {
         let (follower, whole) = Follower::start(moment.facts, Some(moment.live), host);
-        let mut traces = BTreeMap::<Place, Trace>::new();
+        let (mut traces, mut examples) = (BTreeMap::<Place, Trace>::new(), BTreeSet::new());
+        let expressions = whole.paths.iter().filter(|trace| trace.expression.is_some()).count();
+        let rank = |trace: &Trace| (fails(trace), trace.expression.is_some());
+        let is_open = |trace: &Trace| trace.entry < Entry::Login;
         for trace in whole.paths.into_iter().filter(|trace| !trace.start.is_empty()) {
-            let place = Place { start: trace.start.clone(), is_exact: trace.is_exact };
-            if traces.get(&place).is_none_or(|known| fails(&trace) && !fails(known)) {
+            let place = Place::new(&trace.start, trace.is_exact);
+            let own = match &trace.expression {
+                Some(expression) if expressions <= EXPRESSIONS_MAX => place.examples(expression),
+                _ => Vec::new(),
+            };
+            // Logins may cover all examples of an expression, and leave its other paths open.
+            let stands_for_all =
+                |example: &Place| !is_open(&trace) || follower.at(&example.start).paths.iter().any(is_open);
+            if own.iter().any(stands_for_all) {
+                examples.extend(own);
+            } else if traces.get(&place).is_none_or(|known| rank(&trace) > rank(known)) {
                 traces.insert(place, trace);
             }
         }
-        Self { moment, host, follower, traces }
+        Self { moment, host, follower, traces, examples }
     }
 
     /// The places that manifests name, also behind a published Gateway.
     pub(super) fn places(&self) -> BTreeSet<Place> {
         let paths = self.published(self.host).flat_map(|route| &route.paths);
-        let behind_gateway =
-            paths.map(|path| Place { start: path.start.clone(), is_exact: path.kind == PathKind::Exact });
-        self.traces.keys().cloned().chain(behind_gateway).collect()
+        let behind_gateway = paths.map(|path| Place::new(&path.start, path.kind == PathKind::Exact));
+        self.traces.keys().chain(&self.examples).cloned().chain(behind_gateway).collect()
     }
 
-    /// Returns `None` if only enrolled devices reach the host.
-    pub(super) fn at(&self, place: &Place) -> Option<Visit> {
+    /// Returns `None` if only enrolled devices reach the host. If another rule takes the request, a refused route makes it fail
+    /// only if that is its `former` one.
+    pub(super) fn at(&self, place: &Place, former: Option<&MemberId>) -> Option<Visit> {
         // The path of an application may meet an exact rule, which serves nothing below it.
         let serves_place = |trace: &&Trace| match &trace.end {
             End::Rule(rule) => {
@@ -178,17 +173,39 @@ impl<'m> Visits<'m> {
             }
             end => *end != End::Unrouted,
         };
-        if let Some(trace) = self.traces.get(place).filter(serves_place) {
+        if let Some(trace) = self.named(place).filter(serves_place) {
             return Some(self.visit(place, trace, true));
         }
         let traces =
             self.follower.at(&place.sample()).paths.into_iter().filter(|trace| !trace.start.is_empty());
-        let trace = traces.min_by_key(|trace| !fails(trace))?;
+        let mut trace = traces.min_by_key(|trace| !fails(trace))?;
         let is_of_route =
             |link: &Link| link.step == Step::Route && link.object.is_some() && link.health.outage.is_some();
         let has_rule =
             matches!(&trace.end, End::Rule(rule) if rule.declared.is_some() && status(rule).is_none());
-        Some(self.visit(place, &trace, has_rule || trace.links.iter().any(is_of_route)))
+        if has_rule {
+            let former = if self.examples.contains(place) { None } else { former };
+            trace.links.retain(|link| link.object.as_ref() == former || !self.is_of_refused_route(link));
+        }
+        let is_asked = has_rule || self.examples.contains(place) || trace.links.iter().any(is_of_route);
+        Some(self.visit(place, &trace, is_asked))
+    }
+
+    fn is_of_refused_route(&self, link: &Link) -> bool {
+        let mut all = self.moment.facts.covering(self.host).take(1).flat_map(|(_, named)| &named.unserved);
+        all.any(|Unserved { link: own, asks }| {
+            matches!(asks, Asks::Paths(_))
+                && (own.step, &own.object, own.health.outage) == (link.step, &link.object, link.health.outage)
+        })
+    }
+
+    /// Returns the trace of a place that a manifest names. With a login, the expression `/api` has its place at `/api` and not
+    /// at `/api~`, because it then asks only for what that login covers.
+    fn named(&self, place: &Place) -> Option<&Trace> {
+        self.traces.get(place).or_else(|| {
+            let trace = self.traces.get(&Place::new(place.start.strip_suffix(UNNAMED)?, place.is_exact))?;
+            trace.expression.as_ref().and(Some(trace))
+        })
     }
 
     fn published(&self, host: &str) -> impl Iterator<Item = &'m PublishedRoute> + use<'m> {
@@ -205,7 +222,8 @@ impl<'m> Visits<'m> {
             gets: if server.is_some() { self.gets(trace, is_asked) } else { Gets::Nothing },
             is_asked,
             is_proxied: trace.end != End::DnsOnly,
-            is_closed: outages().any(|link| link.health.outage.is_some_and(closes)),
+            is_closed: self.awaits_login(trace)
+                || outages().any(|link| link.health.outage.is_some_and(closes)),
             is_diverted: [End::DnsOnly, End::Origin].contains(&trace.end)
                 && cause.is_some_and(|link| link.step == Step::DNS),
             has_login: trace.links.iter().any(|link| link.step == Step::Access),
@@ -252,6 +270,7 @@ impl<'m> Visits<'m> {
         let is_wanted = trace.asked_by.is_some() && trace.end == End::Unresolved
             || !self.moment.lists(self.host) && trace.end != End::Unknown;
         match &trace.end {
+            _ if is_asked && self.awaits_login(trace) => Gets::Error,
             _ if is_absent && !is_asked || is_disabled => Gets::Nothing,
             _ if is_absent && outages.any(|reason| DRIFT.contains(&reason)) => Gets::Error,
             _ if is_absent && is_failing => Gets::Missing,
@@ -266,12 +285,20 @@ impl<'m> Visits<'m> {
         }
     }
 
-    /// The Service to which a published class's controller passes the requests of a rule.
-    fn behind(&self, rule: &MatchedRule) -> Option<Key> {
+    /// The manifests' rule for the requests that a rule takes.
+    fn declared(&self, rule: &MatchedRule) -> Option<&'m Rule> {
         let ((_, position), rules) =
             (rule.declared.as_ref()?, &self.moment.facts.hosts.get(&rule.host)?.rules);
-        let declared = rules.iter().find(|own| own.position == *position && own.tunnel == rule.tunnel)?;
-        declared.behind.as_deref().cloned()
+        rules.iter().find(|own| own.position == *position && own.tunnel == rule.tunnel)
+    }
+
+    /// Whether a request meets the 503 of a route that waits for its login.
+    fn awaits_login(&self, trace: &Trace) -> bool {
+        let End::Rule(rule) = &trace.end else { return false };
+        trace.entry != Entry::Nobody
+            && status(rule) == Some("503")
+            && trace.links.iter().all(|link| link.health.outage.is_none())
+            && self.declared(rule).is_some_and(|declared| declared.is_protected)
     }
 
     /// Returns `None` if a published Gateway has no route for the request.
@@ -292,7 +319,7 @@ impl<'m> Visits<'m> {
             Backend::Service(key, _) if !is_foreign(&rule.tunnel) => Some(key),
             _ => None,
         };
-        let behind = self.behind(rule);
+        let behind = self.declared(rule).and_then(|declared| declared.behind.as_deref().cloned());
         let (service, controller) = if behind.is_some() { (behind, service) } else { (service, None) };
         let server = Server {
             object,

@@ -11,6 +11,7 @@ mod buckets;
 pub(crate) mod clusters;
 mod customer_domains;
 mod doubts;
+mod effects;
 mod exported;
 mod gate;
 pub(crate) mod gateways;

@@ -28,7 +28,7 @@ fn admin(annotations: &str) -> String {
         .replace("path: /,", "path: /admin,")
 }
 
-fn list(host: &str) -> String {
+pub(super) fn list(host: &str) -> String {
     let metadata = "list, namespace: proxy, annotations: {kflare.dev/adoption-policy: adopt, kflare.dev/backend-protocol: https}";
     let backend = "{service: {name: traefik, port: {number: 443}}}";
     let spec = format!("ingressClassName: tunnel, defaultBackend: {backend}, rules: [{{host: {host}}}]");

@@ -101,6 +101,11 @@ impl Host {
         all.filter(|request| request.is_required).map(|request| request.path.as_str())
     }
 
+    /// Whether a manifest that is meant to work asks for any path of the host.
+    pub(super) fn is_asked(&self) -> bool {
+        self.paths.iter().chain(&self.wholes).any(|request| is_wanted(&request.object))
+    }
+
     /// Whether an object of another namespace than this one asks for the host.
     pub(super) fn has_other_namespace(&self, namespace: &str) -> bool {
         self.paths.iter().chain(&self.wholes).any(|request| key(&request.object).0 != namespace)

@@ -7,10 +7,12 @@
 //! 5. Both agree on whether a person gets in.
 
 mod addresses;
+mod behind_gateway;
 mod continuity;
 mod host;
 mod people;
 mod planned;
+mod probe;
 mod published;
 mod requests;
 mod unseen;

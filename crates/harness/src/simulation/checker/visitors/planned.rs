@@ -5,201 +5,33 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures::future::LocalBoxFuture;
-use kinds::names::routing::TUNNEL_DOMAIN;
+use kinds::cloudflared::PathExpression;
+use kinds::hooks::domain_name::is_below;
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND};
 use plan::trace::{Effect, VisitorChange};
 use serde_json::Value;
 
-use super::super::access_model::includes;
+use super::super::access_model::{includes, or_else};
 use super::super::class_model::has_controller;
 use super::CONNECTIONS;
 use super::addresses::OpenAddresses;
+use super::behind_gateway::services;
 use super::host::{Backend, Host, UNNAMED_PATH, samples};
+use super::probe::{Answer, Gets, Probe};
 use super::requests::hosts;
 use super::unseen::has_refusal;
-use crate::edge::{EdgeRequest, End, Entry, GivenAddress, IngressPath, Route};
+use crate::edge::GivenAddress;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::generate::last_edit::{Edit, last_edit};
-use crate::simulation::object::{items, text};
+use crate::simulation::object::{is_ready, items, key, text};
 use crate::world::World;
 
 /// Long enough for a handover and for a grace period.
 const APPLIED_WITHIN: Duration = Duration::from_secs(12 * 60);
 
-/// The `service` of a rule that kflare has dropped, and of an HTTPRoute's rule without its Service.
-const DROPPED: &str = "http_status:500";
-
 /// Runs `kflare plan` for an edit, and returns its view.
 pub type Planner =
     for<'a> fn(&'a World, &'a Edit) -> LocalBoxFuture<'a, anyhow::Result<operator::preview::Visitors>>;
-
-/// What a visitor gets who may log in.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Gets {
-    Answer,
-    Error,
-    /// The name does not resolve, or no rule serves the path.
-    Nothing,
-}
-
-/// The edge's answer to one request.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Answer {
-    gets: Gets,
-    entry: Entry,
-    is_proxied: bool,
-    /// Whether its rule is closed, or refuses the visitor's token.
-    is_closed: bool,
-    /// The `service` of its rule.
-    backend: String,
-    /// The namespace of its Service. No plan sees that behind a list.
-    namespace: Option<String>,
-    /// Whether a hand-written list sends it to an ingress controller.
-    is_listed: bool,
-    /// Whether it passes an ingress controller.
-    has_controller: bool,
-}
-
-impl Answer {
-    fn of(world: &World, host: &str, path: &str) -> Self {
-        let route = Route::walk_connected(
-            &world.kubernetes,
-            &world.cloudflare,
-            EdgeRequest::new(&host.replace('*', "any"), path),
-        );
-        let backend = route.rule.as_ref().map(|rule| rule.service.clone()).unwrap_or_default();
-        let needs_proxy =
-            route.record.as_ref().is_some_and(|record| text(record, "/content").ends_with(TUNNEL_DOMAIN));
-        let gets = match route.outcome() {
-            _ if backend.starts_with("http_status:4") => Gets::Nothing,
-            End::NoZone | End::NoRecord | End::NoAddress(_) | End::Delegated(_) | End::NoConfiguration => {
-                Gets::Nothing
-            }
-            End::TurnedOff(_) => Gets::Nothing,
-            End::DnsOnly if needs_proxy => Gets::Error,
-            // No plan sees Pods, or what a controller answers.
-            End::Reached
-            | End::NoEndpoints
-            | End::NoIngress
-            | End::NoBackend
-            | End::Outside
-            | End::Cloudflared
-            | End::Elsewhere
-            | End::Product(_)
-            | End::DnsOnly
-            | End::Status(..400) => Gets::Answer,
-            _ => Gets::Error,
-        };
-        // The rules of a published class have the host as their server name.
-        let has_server_name =
-            route.rule.as_ref().is_some_and(|rule| rule.origin.contains_key("originServerName"));
-        let is_listed = route.controller.is_some() && !has_server_name;
-        let service = if is_listed { None } else { route.service.as_ref() };
-        Self {
-            gets,
-            is_listed,
-            has_controller: route.controller.is_some(),
-            entry: route.entry(),
-            is_proxied: !matches!(route.outcome(), End::DnsOnly),
-            is_closed: matches!(route.outcome(), End::TokenRefused | End::OtherTeam(_) | End::Status(503)),
-            namespace: service.map(|service| service.namespace.clone()),
-            backend,
-        }
-    }
-
-    fn lets_strangers_in(&self) -> bool {
-        [Entry::Public, Entry::Anybody].contains(&self.entry)
-    }
-}
-
-/// One request, with its answers before and after the edit.
-#[derive(Debug)]
-struct Probe {
-    path: String,
-    was: Answer,
-    will: Answer,
-    /// Whether a manifest asks for it afterwards.
-    is_required: bool,
-    /// Whether a Warning told of a dropped rule before.
-    had_dropped_rule: bool,
-    /// Whether it was closed for an Ingress of another controller that was not published.
-    was_unpublished: bool,
-    /// Whether only routes that are refused its host ask for it afterwards.
-    is_refused: bool,
-}
-
-impl Probe {
-    /// The effects of which the view must have one.
-    fn demands(&self) -> &'static [Effect] {
-        let Self { was, will, .. } = self;
-        match (was.gets, will.gets, was.entry, will.entry) {
-            (Gets::Answer, Gets::Error | Gets::Nothing, ..)
-                if self.is_required && will.entry != Entry::Nobody =>
-            {
-                &[Effect::Down]
-            }
-            (Gets::Answer, Gets::Error | Gets::Nothing, ..) => &[Effect::Down, Effect::Withdrawn],
-            (_, Gets::Error | Gets::Nothing, ..) => &[],
-            _ if self.was_unpublished && self.is_required && will.lets_strangers_in() => {
-                &[Effect::NewPublic, Effect::Public]
-            }
-            (Gets::Nothing, ..) if !will.is_proxied => &[],
-            (Gets::Nothing, ..) if will.lets_strangers_in() => &[Effect::NewPublic],
-            (Gets::Nothing, ..) => &[Effect::New],
-            (.., Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
-                &[Effect::Public, Effect::NewPublic]
-            }
-            (.., Entry::Login | Entry::Nobody, Entry::Anybody) => &[Effect::AdmitsMore, Effect::NewPublic],
-            (Gets::Answer, _, Entry::Public, Entry::Anybody | Entry::Login) => {
-                &[Effect::GetsLogin, Effect::New, Effect::NewPublic]
-            }
-            (Gets::Answer, ..) if self.changes_namespace() => {
-                &[Effect::OtherNamespace, Effect::New, Effect::NewPublic]
-            }
-            _ => &[],
-        }
-    }
-
-    fn changes_namespace(&self) -> bool {
-        self.was.namespace.as_ref().zip(self.will.namespace.as_ref()).is_some_and(|(old, new)| old != new)
-    }
-
-    /// Whether it shows that effect. `is_new_name` says that no rule named its host before, or that a route has changed its controller.
-    fn shows(&self, effect: Effect, is_new_name: bool) -> bool {
-        let Self { was, will, .. } = self;
-        let is_published = will.gets != Gets::Nothing
-            && will.is_proxied
-            && (was.gets == Gets::Nothing
-                || (is_new_name || self.was_unpublished) && was.backend != will.backend);
-        match effect {
-            Effect::Down | Effect::Withdrawn => was.gets == Gets::Answer && will.gets != Gets::Answer,
-            Effect::NewPublic => is_published && will.lets_strangers_in(),
-            // A path that was closed for another Ingress of its controller is new too.
-            Effect::New => {
-                (is_published || was.is_closed && will.has_controller) && !will.lets_strangers_in()
-            }
-            Effect::Public => will.entry == Entry::Public && (was.entry != Entry::Public || was.is_closed),
-            Effect::AdmitsMore => will.entry != Entry::Public && (was.entry != will.entry || was.is_closed),
-            Effect::GetsLogin => was.entry == Entry::Public && will.entry != Entry::Public,
-            Effect::OtherNamespace => self.changes_namespace() || was.is_listed != will.is_listed,
-        }
-    }
-
-    /// Whether the edge cannot show an effect that may be real.
-    fn excuses(&self, effect: Effect) -> bool {
-        let Self { was, will, .. } = self;
-        match effect {
-            Effect::Public | Effect::AdmitsMore | Effect::GetsLogin => Excuse::UnseenLogin
-                .covers(was.gets != Gets::Answer && will.gets == Gets::Nothing && self.is_required),
-            Effect::New | Effect::NewPublic => Excuse::DroppedRule.covers(
-                self.had_dropped_rule
-                    && was.backend == DROPPED
-                    && will.backend.contains("://")
-                    && will.lets_strangers_in() == (effect == Effect::NewPublic),
-            ),
-            Effect::Down | Effect::Withdrawn | Effect::OtherNamespace => false,
-        }
-    }
-}
 
 /// Plans and makes one more edit, and returns where the view differs from the edge.
 pub(in crate::simulation) async fn misjudged_edit(
@@ -227,7 +59,9 @@ pub(in crate::simulation) async fn misjudged_edit(
 async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> {
     world.advance(APPLIED_WITHIN).await;
     let planned = planner(world, edit).await;
-    let changes = planned.as_ref().map_or(&[][..], |visitors| &visitors.view.changes);
+    let all = planned.iter().flat_map(|visitors| &visitors.view.changes);
+    let (of_mail, changes): (Vec<_>, Vec<_>) = all.cloned().partition(|change| change.is_mail);
+    let (changes, had_mail) = (&changes, names_with_mail(world));
     let (names, paths) = requests(world, edit, changes);
     let before = BTreeMap::from_iter(
         names
@@ -262,8 +96,37 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
         (Ok(_), Ok(())) => {}
     }
     world.advance(APPLIED_WITHIN).await;
-    let context = Judged { of_others, had_dropped_rule, is_moved, named, changes };
-    context.problems(world, &paths, before)
+    let is_refused_login = is_refused_login(world, &edit.manifest);
+    let context = Judged { of_others, had_dropped_rule, is_moved, is_refused_login, named, changes };
+    let mut problems = context.problems(world, &paths, before);
+    let (lost, said) = (
+        &had_mail - &names_with_mail(world),
+        BTreeSet::from_iter(of_mail.into_iter().map(|change| change.host)),
+    );
+    if lost != said {
+        problems.push(format!("says that {said:?} lose their mail, but {lost:?} do"));
+    }
+    problems
+}
+
+/// The names with an MX record that accepts mail.
+fn names_with_mail(world: &World) -> BTreeSet<String> {
+    let records = world.cloudflare.records_anywhere().into_iter().map(|(_, record)| record);
+    let of_mail = records.filter(|record| record["type"] == "MX" && record["content"] != ".");
+    of_mail.map(|record| text(&record, "/name").to_owned()).collect()
+}
+
+/// Whether Cloudflare refuses an application, because its host is in none of the zones. A plan cannot tell that from a zone
+/// that its token does not see.
+fn is_refused_login(world: &World, manifest: &Value) -> bool {
+    let ((namespace, name), host) = (key(manifest), text(manifest, "/spec/domain").split('/').next());
+    let has_zone = |host| world.cloudflare.zones().iter().any(|zone| is_below(host, text(zone, "/name")));
+    manifest["kind"] == APPLICATION_KIND
+        && !host.is_some_and(has_zone)
+        && world
+            .kubernetes
+            .get(APPLICATION_KIND, Some(&namespace), &name)
+            .is_some_and(|live| !is_ready(&live))
 }
 
 /// What was known before an edit.
@@ -273,6 +136,8 @@ struct Judged<'j> {
     had_dropped_rule: bool,
     /// Whether the edit gives a route to another controller.
     is_moved: bool,
+    /// The result of [`is_refused_login`].
+    is_refused_login: bool,
     /// The result of [`hosts_with_rules`].
     named: BTreeSet<String>,
     changes: &'j [VisitorChange],
@@ -287,12 +152,19 @@ impl Judged<'_> {
     ) -> Vec<String> {
         let &Self { had_dropped_rule, is_moved, ref named, changes, .. } = self;
         let (asked, ever_named) = (hosts(world), named | &hosts_with_rules(world));
-        let mut problems = Vec::new();
+        let (mut problems, routes) = (Vec::new(), routes(world));
         for (host, answers) in before {
+            let of_host = routes.iter().filter(|route| hosts_of(route).any(|name| name == *host));
+            let declared = Vec::from_iter(of_host.flat_map(declared_paths));
+            let is_host_asked = asked.iter().any(|(name, asked)| includes(name, host) && asked.is_asked());
             let probe = |(path, was): (&String, Answer)| Probe {
                 is_required: asked
                     .get(host)
                     .is_some_and(|host| host.required_paths().any(|required| required == path)),
+                is_host_asked,
+                is_asked_as_before: declared
+                    .iter()
+                    .any(|(own, service)| own == path && Some(service) == was.service.as_ref()),
                 is_refused: asked.get(host).is_some_and(|host| is_refused(world, host, path)),
                 will: Answer::of(world, host, path),
                 was_unpublished: was.is_closed && self.of_others.contains(&(host.clone(), path.clone())),
@@ -311,17 +183,40 @@ impl Judged<'_> {
                 );
                 continue;
             }
-            let said = Vec::from_iter(changes.iter().filter(|change| change.host == *host));
+            let mut said = Vec::from_iter(changes.iter().filter(|change| change.host == *host));
+            said.retain(|change| !excuses_opening(change.effect, &probes, self.is_refused_login));
             // The view names a wildcard, and not each host that the controller behind it serves.
             let is_below_wildcard = !ever_named.contains(host)
                 && ever_named.iter().any(|name| name.starts_with('*') && includes(name, host));
             if said.is_empty() && is_below_wildcard && has_controller(world) {
                 continue;
             }
-            problems.extend(difference(host, &probes, &said, is_moved || !named.contains(host)));
+            let problem = difference(host, &probes, &said, is_moved || !named.contains(host));
+            let is_unseen =
+                probes.iter().all(|probe| [probe.was.gets, probe.will.gets] == [Gets::Nothing; 2]);
+            if problem.is_some() && !Excuse::TwinZone.covers(is_unseen && has_twin_zone(world, host)) {
+                problems.extend(problem);
+            }
         }
         problems
     }
+}
+
+/// Whether a plan may say that a host loses its login, although that stays because Cloudflare refuses the edit.
+fn excuses_opening(effect: Effect, probes: &[Probe], is_refused_login: bool) -> bool {
+    let is_unseen = effect == Effect::Public && !probes.iter().any(|probe| probe.shows(effect, false));
+    is_unseen && Excuse::RefusedLogin.covers(is_refused_login)
+}
+
+/// Nothing says which of two zones with one name gets the requests.
+fn has_twin_zone(world: &World, host: &str) -> bool {
+    let zones = world.cloudflare.zones();
+    let is_twin = |zone: &Value, other: &Value| {
+        other["id"] != zone["id"] && other["name"] == zone["name"] && other["account"] == zone["account"]
+    };
+    zones
+        .iter()
+        .any(|zone| is_below(host, text(zone, "/name")) && zones.iter().any(|other| is_twin(zone, other)))
 }
 
 /// The hosts and paths that only Ingresses of another controller ask for, on the hosts that kflare serves.
@@ -353,7 +248,7 @@ fn difference(host: &str, probes: &[Probe], said: &[&VisitorChange], is_new_name
         Excuse::RefusedRoute.covers(probe.is_refused && probe.demands() == [Effect::Down] && says_so)
     };
     if let Some(probe @ Probe { path, was, will, .. }) =
-        probes.iter().filter(is_missed).find(|probe| !is_withdrawn(probe))
+        probes.iter().filter(is_missed).find(|probe| !is_withdrawn(probe) && !probe.excuses_miss())
     {
         return Some(format!(
             "lacks one of {:?} for {host}{path}: {was:?} became {will:?}, and it says {said:?}",
@@ -361,9 +256,12 @@ fn difference(host: &str, probes: &[Probe], said: &[&VisitorChange], is_new_name
         ));
     }
     let false_alarm = said.iter().find(|change| {
-        let start = change.path.as_deref().unwrap_or("/").trim_end_matches('*');
+        let is_meant = |probe: &Probe| {
+            change.path.is_none()
+                || change.paths.iter().any(|path| probe.path.starts_with(path.trim_end_matches('*')))
+        };
         !probes.iter().any(|probe| probe.shows(change.effect, is_new_name))
-            && !probes.iter().any(|probe| probe.path.starts_with(start) && probe.excuses(change.effect))
+            && !probes.iter().any(|probe| is_meant(probe) && probe.excuses(change.effect))
     })?;
     let path = false_alarm.path.as_deref().unwrap_or("/");
     Some(format!(
@@ -386,11 +284,10 @@ fn requests(world: &World, edit: &Edit, changes: &[VisitorChange]) -> (BTreeSet<
             format!("{}{UNNAMED_PATH}", path.trim_end_matches(['*', '/'])),
         ]);
     }
-    let routes = ["Ingress", "HTTPRoute"].map(|kind| world.kubernetes.list(kind)).concat();
-    if has_controller(world) {
-        let declared = routes.iter().chain([&edit.manifest]).flat_map(IngressPath::all);
-        paths.extend(declared.flat_map(|path| samples(path.path, path.path_type)));
-    }
+    let (routes, configurations) = (routes(world), world.kubernetes.list(CONFIGURATION_KIND));
+    paths.extend(routes.iter().chain([&edit.manifest]).flat_map(declared_paths).map(|(path, _)| path));
+    let rules = configurations.iter().flat_map(|configuration| items(configuration, "/spec/ingress"));
+    paths.extend(rules.flat_map(|rule| paths_for(text(rule, "/path"), "RegularExpression")));
     let mut names = BTreeSet::from_iter(routes.iter().chain([&edit.manifest]).flat_map(hosts_of));
     names.extend(OpenAddresses::of(world).hosts().map(str::to_owned));
     names.extend(asked.into_keys().chain(changes.iter().map(|change| change.host.clone())));
@@ -403,6 +300,40 @@ fn requests(world: &World, edit: &Edit, changes: &[VisitorChange]) -> (BTreeSet<
             .map(|(_, record)| text(record, "/name").to_owned()),
     );
     (names, paths)
+}
+
+fn routes(world: &World) -> Vec<Value> {
+    ["Ingress", "HTTPRoute"].map(|kind| world.kubernetes.list(kind)).concat()
+}
+
+/// The paths to request for a path of a manifest, which may be a regular expression.
+fn paths_for(path: &str, path_type: &str) -> Vec<String> {
+    let plain = samples(path, path_type);
+    if plain.is_empty() && ["ImplementationSpecific", "RegularExpression"].contains(&path_type) {
+        return PathExpression::examples(&format!("^(?:{path})$"));
+    }
+    plain
+}
+
+/// The paths to request for an Ingress or an HTTPRoute, each with a Service that it names.
+fn declared_paths(route: &Value) -> Vec<(String, (String, String))> {
+    let mut all = Vec::new();
+    let mut add = |path: &str, path_type: &str, service: (String, String)| {
+        all.extend(paths_for(path, path_type).into_iter().map(|path| (path, service.clone())));
+    };
+    for rule in items(route, "/spec/rules") {
+        for entry in items(rule, "/http/paths") {
+            let service = (key(route).0, text(entry, "/backend/service/name").to_owned());
+            add(text(entry, "/path"), text(entry, "/pathType"), service);
+        }
+        for service in services(route, rule) {
+            for matched in or_else(items(rule, "/matches").iter(), &Value::Null) {
+                let path_type = matched["path"]["type"].as_str().unwrap_or("PathPrefix");
+                add(text(matched, "/path/value"), path_type, service.clone());
+            }
+        }
+    }
+    all
 }
 
 fn hosts_of(route: &Value) -> impl Iterator<Item = String> {
@@ -425,34 +356,8 @@ fn hosts_with_rules(world: &World) -> BTreeSet<String> {
 }
 
 #[test]
-fn only_a_dropped_rule_or_a_missing_record_excuses_an_effect_that_the_edge_does_not_show() {
-    let answer = |(gets, backend): (Gets, &str)| Answer {
-        gets,
-        entry: Entry::Public,
-        is_proxied: true,
-        is_closed: false,
-        backend: backend.to_owned(),
-        namespace: None,
-        is_listed: false,
-        has_controller: false,
-    };
-    let probe = |was, will| Probe {
-        path: "/".to_owned(),
-        was: answer(was),
-        will: answer(will),
-        is_required: true,
-        had_dropped_rule: true,
-        was_unpublished: false,
-        is_refused: false,
-    };
-    let is_excused = |was, will, effect| probe(was, will).excuses(effect);
-    let (served, missing) = ((Gets::Answer, "http://web"), (Gets::Nothing, ""));
-    assert!(is_excused((Gets::Error, DROPPED), served, Effect::NewPublic));
-    assert!(!is_excused((Gets::Error, DROPPED), served, Effect::New));
-    assert!(!is_excused((Gets::Error, "http_status:503"), served, Effect::NewPublic));
-    let recovery = Probe { had_dropped_rule: false, ..probe((Gets::Error, DROPPED), served) };
-    assert!(!recovery.excuses(Effect::NewPublic));
-    assert!(is_excused(missing, missing, Effect::Public));
-    assert!(!is_excused(missing, missing, Effect::NewPublic) && !is_excused(served, served, Effect::Public));
-    crate::simulation::excuses::assert_refused(&[Excuse::DroppedRule, Excuse::UnseenLogin]);
+fn only_an_application_that_cloudflare_refuses_excuses_a_login_that_stays() {
+    assert!(excuses_opening(Effect::Public, &[], true));
+    assert!(!excuses_opening(Effect::Public, &[], false) && !excuses_opening(Effect::Down, &[], true));
+    crate::simulation::excuses::assert_refused(&[Excuse::RefusedLogin]);
 }

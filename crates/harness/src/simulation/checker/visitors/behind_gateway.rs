@@ -1,0 +1,67 @@
+//! Reads from the manifests what a published Gateway has for a request. The edge ends at that Gateway's address.
+
+use kinds::cloudflared::PathExpression;
+use kinds::names::gateway::{ORIGIN_SERVICE, PUBLISH_THROUGH};
+use serde_json::Value;
+
+use super::super::access_model::{self, includes, or_else};
+use super::super::gateway_model::refers_to;
+use crate::edge::Route;
+use crate::simulation::object::{annotation, items, key, text};
+use crate::world::World;
+
+/// What a published Gateway has for a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Behind {
+    NoRoute,
+    Service,
+    /// A rule that matches it names a Service that does not exist.
+    MissingService,
+}
+
+impl Behind {
+    /// Returns `None` unless the request goes to a published Gateway.
+    pub(super) fn of(world: &World, way: &Route, host: &str, path: &str) -> Option<Self> {
+        let url = &way.rule.as_ref()?.service;
+        let is_reached = |gateway: &Value| match (annotation(gateway, ORIGIN_SERVICE), &way.service) {
+            _ if annotation(gateway, PUBLISH_THROUGH).is_empty() => false,
+            ("", _) => url.contains(&format!("//{}:", text(gateway, "/status/addresses/0/value"))),
+            (origin, Some(service)) => origin.split(['/', ':']).any(|part| part == service.name),
+            (_, None) => false,
+        };
+        let gateway = world.kubernetes.list("Gateway").into_iter().find(is_reached)?;
+        let mut behind = Self::NoRoute;
+        for route in world.kubernetes.list("HTTPRoute").iter().filter(|route| refers_to(route, &gateway)) {
+            if !access_model::hosts(route, &gateway).iter().any(|name| includes(name, host)) {
+                continue;
+            }
+            for rule in items(route, "/spec/rules").iter().filter(|rule| matches(rule, path)) {
+                let lacks_service = services(route, rule).any(|(namespace, name)| {
+                    world.kubernetes.get("Service", Some(&namespace), &name).is_none()
+                });
+                behind = behind.max(if lacks_service { Self::MissingService } else { Self::Service });
+            }
+        }
+        Some(behind)
+    }
+}
+
+/// The namespace and the name of each backend of an HTTPRoute's rule.
+pub(super) fn services(route: &Value, rule: &Value) -> impl Iterator<Item = (String, String)> {
+    items(rule, "/backendRefs").iter().map(|backend| {
+        let namespace = backend["namespace"].as_str().map_or_else(|| key(route).0, str::to_owned);
+        (namespace, text(backend, "/name").to_owned())
+    })
+}
+
+fn matches(rule: &Value, path: &str) -> bool {
+    or_else(items(rule, "/matches").iter(), &Value::Null).into_iter().any(|matched| {
+        let own = text(matched, "/path/value");
+        match text(matched, "/path/type") {
+            "Exact" => own == path,
+            "RegularExpression" => PathExpression::parse(&format!("^(?:{own})$"))
+                .is_ok_and(|expression| expression.matches(path.as_bytes())),
+            _ => format!("{path}/").starts_with(&format!("{}/", own.trim_end_matches('/'))),
+        }
+    })
+}
