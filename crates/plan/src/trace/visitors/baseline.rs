@@ -1,6 +1,6 @@
 //! Separates what new manifests change for visitors from what kflare would do without them, such as correcting drift.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::change::{Effect, VisitorChange, VisitorsView};
 use super::visit::Moment;
@@ -19,9 +19,13 @@ pub fn split_by_cause(
     mut relative: VisitorsView,
 ) -> (VisitorsView, VisitorsView) {
     // The baseline assumes that each create succeeds, but nobody loses a host that was never served.
+    let mut is_unserved = BTreeMap::new();
     relative.changes.retain(|change| {
         let is_loss = [Effect::Down, Effect::Withdrawn].contains(&change.effect) && !change.is_mail;
-        !is_loss || !present.has_yet_to_serve(&change.host)
+        !is_loss
+            || !*is_unserved
+                .entry(change.host.clone())
+                .or_insert_with(|| present.has_yet_to_serve(&change.host))
     });
     let pending_changes = BTreeSet::from_iter(pending.changes.iter().map(VisitorChange::key));
     let relative_changes = BTreeSet::from_iter(relative.changes.iter().map(VisitorChange::key));

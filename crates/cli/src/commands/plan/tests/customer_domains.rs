@@ -116,7 +116,7 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
               the origin of CustomHostname default/shop leads to a tunnel that has no rule for it; name the host in a route
         # the route is deleted: []
           shop.customer.net is withdrawn
-              no manifest asks for it
+              no route asks for it, although CustomHostname default/shop stays
         # no origin: [Down]
         ! shop.customer.net goes down
               Zone (CustomHostname default/shop): its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings

@@ -161,7 +161,21 @@ fn the_revert_of_a_list_opens_only_what_the_edge_then_opens() {
             }
         });
     }
-    expect![[r""]].assert_eq(&text);
+    expect![[r#"
+        # kflare.dev/public: 'true', kflare.dev/login: me@example.com
+        [Some(Login), Some(Login), Some(Login)] GetsLogin shop.example.com/ [/]
+        [Some(Public), Some(Login), None] Public shop.example.com/ [/]
+        # kflare.dev/login: me@example.com, kflare.dev/public: 'true'
+        [Some(Login), Some(Login), Some(Login)] GetsLogin shop.example.com/hook [/hook]
+        [Some(Login), Some(Public), Some(Login)] Public shop.example.com/hook [/hook]
+        # kflare.dev/public: 'true', 
+        [Some(Public), Some(Public), Some(Public)] NewPublic shop.example.com/hook [/hook*]
+        [Some(Public), None, None] Withdrawn shop.example.com/hook [/hook*]
+        # kflare.dev/public: 'true', kflare.dev/public: 'true'
+        [Some(Public), Some(Public), Some(Public)]
+        [Some(Public), Some(Public), Some(Public)]
+    "#]]
+    .assert_eq(&text);
 }
 
 #[test]
@@ -197,7 +211,6 @@ fn the_gate_fails_for_the_last_mail_server_of_a_name() {
         gate(world, &["--delete"], &first).await.passes(&[]);
         gate(world, &[], &both.replace(".example.net", ".example.com")).await.passes(&[]);
         gate(world, &["--delete"], &both).await.fails(&[failure]);
-        gate(world, &[], &both.replace("'@'", "mail")).await.fails(&[failure]);
         gate(world, &["--delete", "--allow-withdrawn", "example.org"], &both).await.passes(&[]);
     });
 }

@@ -118,7 +118,10 @@ fn a_host_vanishes_only_if_the_list_names_it() {
         gate(world, &["--delete", "--allow-withdrawn", "- a.example.com\n- shop.example.com\n"], &route)
             .await
             .passes(&[]);
-        gate(world, &["--delete"], &mail).await.passes(&["2 to delete"]);
+        gate(world, &["--delete"], &mail).await.fails(&["mail to mx.example.com would no longer arrive"]);
+        gate(world, &["--delete", "--allow-withdrawn", "mx.example.com"], &mail)
+            .await
+            .passes(&["2 to delete"]);
         let broken = ingress(CLASS, "typo", "");
         gate(world, &["--allow-withdrawn", HOST], &broken).await.fails(&["--fail-on down"]);
     });

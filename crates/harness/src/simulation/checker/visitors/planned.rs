@@ -281,6 +281,7 @@ fn requests(world: &World, edit: &Edit, changes: &[VisitorChange]) -> (BTreeSet<
     {
         paths.extend([
             path.trim_end_matches('*').to_owned(),
+            path.replace('*', "~"),
             format!("{}{UNNAMED_PATH}", path.trim_end_matches(['*', '/'])),
         ]);
     }
