@@ -109,6 +109,13 @@ fn variables(overrides: &Overrides, is_wanted: impl Fn(&str) -> bool) -> Values 
     let mut all = overrides.of_run.clone();
     // `kflare plan` has a --namespace for manifests, which does not replace the operator's.
     all.retain(|id, _| is_wanted(id) && (id == NAMESPACE || !overrides.command_line.contains_key(id)));
+    // A flag beats the variables of the other way to name an account. Beside an account resource, the token is only the caller's.
+    if CREDENTIALS.iter().any(|id| overrides.command_line.contains_key(*id)) {
+        all.remove(ACCOUNT);
+    }
+    if overrides.command_line.contains_key(ACCOUNT) || all.contains_key(ACCOUNT) {
+        all.retain(|id, _| !CREDENTIALS.contains(&id.as_str()));
+    }
     all
 }
 

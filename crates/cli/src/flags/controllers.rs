@@ -174,7 +174,7 @@ mod tests {
             ("--cloudflare-account main", "--cloudflare-tunnel-name"),
             (
                 "--cloudflare-account main --cloudflare-account-id a --cloudflare-tunnel-name edge",
-                "leave out",
+                "unset --cloudflare-account-id (CLOUDFLARE_ACCOUNT_ID)",
             ),
             (
                 "--controllers ingress --cloudflare-account main --cloudflare-tunnel-name edge",

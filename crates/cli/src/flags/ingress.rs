@@ -216,10 +216,11 @@ impl IngressArguments {
         let token = set(&self.cloudflare_api_token);
         let (account, tunnel) = (set(&self.cloudflare_account_id), set(&self.cloudflare_tunnel_name));
         let access = match (set(&self.cloudflare_account), token, account) {
-            (Some(_), None, Some(_)) | (Some(_), Some(_), _) => bail!(
-                "--cloudflare-account already supplies the token and the account ID: leave out \
-                 --cloudflare-api-token and --cloudflare-account-id"
+            (Some(_), Some(_), Some(_)) => bail!(
+                "{SUPPLIED} --cloudflare-api-token (CLOUDFLARE_API_TOKEN) and --cloudflare-account-id (CLOUDFLARE_ACCOUNT_ID)"
             ),
+            (Some(_), Some(_), None) => bail!("{SUPPLIED} --cloudflare-api-token (CLOUDFLARE_API_TOKEN)"),
+            (Some(_), None, Some(_)) => bail!("{SUPPLIED} --cloudflare-account-id (CLOUDFLARE_ACCOUNT_ID)"),
             (Some(name), None, None) => Some(DefaultTunnelAccess::Account(name)),
             (None, _, None) if tunnel.is_none() => return Ok(None),
             (None, Some(token), Some(account)) => {
@@ -258,3 +259,7 @@ fn gateway_controller(text: &str) -> Result<String, String> {
 
 /// The start of the error message for an incomplete set of default tunnel flags.
 const TOGETHER: &str = "the default tunnel needs a token, an account ID and a name";
+
+/// The start of the error message for credentials beside an account resource.
+const SUPPLIED: &str =
+    "--cloudflare-account (CLOUDFLARE_ACCOUNT) already supplies the token and the account ID: unset";

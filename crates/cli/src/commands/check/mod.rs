@@ -126,7 +126,7 @@ async fn checked(
             let (client, server) = connected?;
             let operator = Installation::find(&client, &server, &arguments.operator, Secrets::Read).await?;
             let caller_token = operator.config.caller_token.clone();
-            let is_used = given.cloudflare_tunnel_name.is_some()
+            let is_used = given.cloudflare_tunnel_name.is_some() && given.cloudflare_account.is_none()
                 || operator.deployment.is_none()
                     && arguments.overrides.of_run.contains_key("cloudflare_tunnel_name")
                 || operator.deployment.is_some()

@@ -79,3 +79,31 @@ fn the_domain_of_a_script_rewrites_no_rule() {
         assert!(asked.has_changes());
     });
 }
+
+#[test]
+fn an_account_resource_can_be_named_beside_the_credentials_of_the_shell() {
+    in_world(Options { ingress: Some(String::new()), ..Options::default() }, async |world| {
+        ingresses::furnish(world);
+        let shell = [
+            ("CLOUDFLARE_API_TOKEN", harness::world::TOKEN),
+            ("CLOUDFLARE_ACCOUNT_ID", harness::world::ACCOUNT_ID),
+        ];
+        let with_account = [shell[0], shell[1], ("CLOUDFLARE_ACCOUNT", "main")];
+        let given = format!("--cloudflare-api-token {} --cloudflare-account-id {}", shell[0].1, shell[1].1);
+        for has_deployment in [false, true] {
+            if has_deployment {
+                apply(world, &deployment(&[]).to_string());
+            }
+            for (variables, flags) in
+                [(&shell[..], "--cloudflare-account main"), (&with_account, ""), (&with_account, &given)]
+            {
+                let flags = format!("--cloudflare-tunnel-name edge {flags}");
+                let found = plan_in_shell((&world.ways().0, world), variables, &flags, ingresses::SHOP).await;
+                assert!(found.unwrap().has_changes(), "{flags}");
+            }
+        }
+        let both = format!("--cloudflare-tunnel-name edge --cloudflare-account main {given}");
+        let error = plan_in_shell((&world.ways().0, world), &[], &both, ingresses::SHOP).await.unwrap_err();
+        assert!(error.to_string().contains("unset --cloudflare-api-token (CLOUDFLARE_API_TOKEN)"), "{error}");
+    });
+}
