@@ -275,7 +275,7 @@ fn zone_scope(kind: &kinds::Kind, resource: &Resource) -> Option<Key> {
     reference.targets(resource).next().map(|(_, key)| key)
 }
 
-/// Checks a token without a cluster. No product is in use, so it lists those that the token may read.
+/// Checks a token without a cluster. No product is in use, so it says whether the token is enough for the quick start.
 pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
     let seen = if token.account.is_empty() { token.accounts_of_zones().await } else { Ok(Vec::new()) };
     if let Ok([only]) = seen.as_deref() {
@@ -297,36 +297,20 @@ pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
     let zones = zones
         .map_err(|fault| not_checked(report, &token.subject, "list the zones", &fault))
         .unwrap_or_default();
-    let account = kinds::KINDS.iter().copied().find(|it| it.secret.is_some());
-    let zone = zones.first().map(|it| (kinds::kind(ZONE), as_text(&it["id"]), as_text(&it["name"])));
     let mut reads_any = !zones.is_empty();
-    for (parent, id, place) in [(account, token.account.as_str(), "the account")].into_iter().chain(zone) {
-        let (mut readable, mut refused) = (Vec::new(), Vec::new());
-        // A token that may read no zone still gets an empty list of them.
-        for kind in parent.into_iter().flat_map(children).filter(|it| it.name != ZONE) {
-            match token.read(kind, id, &[]).await {
-                Ok(()) => readable.push(kind.name),
-                Err(fault) if is_temporary(&fault) => {
-                    return report.add(
-                        Verdict::Failed,
-                        &token.subject,
-                        format!("cannot read {}: {}", kind.name, why(&fault)),
-                    );
-                }
-                Err(_) => refused.push(kind.name),
-            }
+    let account = kinds::KINDS.iter().copied().find(|kind| kind.secret.is_some());
+    // A token that may read no zone still gets an empty list of them.
+    for kind in account.into_iter().flat_map(children).filter(|kind| kind.name != ZONE) {
+        if reads_any {
+            break;
         }
-        reads_any |= !readable.is_empty();
-        for (verdict, may, kinds) in
-            [(Verdict::Passed, "may", readable), (Verdict::Skipped, "may not", refused)]
-        {
-            if !kinds.is_empty() {
-                report.add(
-                    verdict,
-                    &token.subject,
-                    format!("in {place}, it {may} read {}", kinds.join(", ")),
-                );
+        match token.read(kind, &token.account, &[]).await {
+            Ok(()) => reads_any = true,
+            Err(fault) if is_temporary(&fault) => {
+                let problem = format!("cannot read {}: {}", kind.name, why(&fault));
+                return report.add(Verdict::Failed, &token.subject, problem);
             }
+            Err(_) => {}
         }
     }
     if !reads_any {

@@ -165,14 +165,14 @@ impl TokenCheck {
         };
         let (verdict, said) = match probe.login.obstacle() {
             _ if !probe.missing.is_empty() => (
-                Verdict::Skipped,
+                Verdict::Warning,
                 format!(
                     "it is not enough for the quick start, which needs {}",
                     first_token::joined(&probe.missing)
                 ),
             ),
             Some(obstacle) => {
-                (Verdict::Skipped, format!("it is enough for Ingresses, but not for a login: {obstacle}"))
+                (Verdict::Warning, format!("it is enough for Ingresses, but not for a login: {obstacle}"))
             }
             None => (Verdict::Passed, "it is enough for Ingresses and a login".to_owned()),
         };

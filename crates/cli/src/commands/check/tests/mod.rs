@@ -199,14 +199,13 @@ fn gateways_are_checked_once_kflare_has_a_class() {
 }
 
 #[test]
-fn a_token_alone_shows_what_it_may_read() {
+fn a_token_alone_gets_a_warning_if_it_is_too_small() {
     in_world(Options::default(), async |world| {
         let zone = world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Default::default());
         grant(world, &[Permission::DnsRead]);
         let (_, api, config) = world.ways();
         for (token, account, failures, said) in [
-            (TOKEN, "", 0, "in example.com, it may read DNSRecord\n"),
-            (TOKEN, "", 0, "it is not enough for the quick start"),
+            (TOKEN, "", 0, "warn  Token: it is not enough for the quick start"),
             (TOKEN, &zone, 1, "is the zone ID"),
             (&"x".repeat(40), "", 1, "rejected the token"),
         ] {
