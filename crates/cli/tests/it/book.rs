@@ -149,3 +149,15 @@ fn every_command_that_annotates_works_under_flux_or_says_to_commit() {
     }
     assert!(unsafe_commands.is_empty(), "{}", unsafe_commands.join("\n"));
 }
+
+#[test]
+fn the_command_is_copied_from_where_the_image_has_it() {
+    let manual = fs::read_to_string(docs().join("install.md")).expect("the page can be read");
+    let (_, rest) = manual.split_once("docker cp \"$container:").expect("the page copies the command");
+    let (folder, _) = rest.split_once("kflare\"").expect("the path ends with the command");
+    let dockerfile = fs::read_to_string(docs().join("../Dockerfile")).expect("the Dockerfile can be read");
+    let (_, image) = dockerfile.rsplit_once("\nFROM ").expect("it has stages");
+    assert!(image.contains(&format!("COPY --from=files /kflare {folder}\n")), "{folder}");
+    // Otherwise the binary would need the libraries of the build's system.
+    assert!(dockerfile.contains("target-feature=+crt-static"));
+}
