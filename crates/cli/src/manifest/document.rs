@@ -3,11 +3,14 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use plan::routing::model::{Role, Watched};
 use serde_json::Value;
 
 use super::budget::Budget;
 use super::yaml::{LineMessage, Parsed};
-use super::{Location, Manifest, ManifestError, is_content, json, template_hint, yaml};
+use super::{
+    Location, Manifest, ManifestError, encrypted, is_content, json, template_hint, validation, yaml,
+};
 
 /// The start of a line that separates two documents.
 const SEPARATOR: &str = "---";
@@ -88,6 +91,7 @@ impl Documents {
         if !value.is_object() {
             return Err(ManifestError::NotAnObject(location));
         }
+        encrypted::remove_metadata(&mut value);
         let group = value["apiVersion"].as_str().and_then(|it| it.split('/').next());
         let has_name = Path::new(&location.file).file_stem().is_some_and(|name| name == "kustomization");
         if group == Some("kustomize.config.k8s.io") || has_name && group.is_none() {
@@ -105,20 +109,24 @@ impl Documents {
             return items
                 .try_for_each(|(item, (location, text))| self.add(location, typed(item, &value), &text));
         }
-        if !is_word(&value["metadata"]["name"]) {
-            return Err(ManifestError::Field(location, "metadata.name"));
+        let manifest = Manifest { location, object: value, text: Arc::clone(text), warnings: Vec::new() };
+        if !is_word(&manifest.object["metadata"]["name"]) && !is_hook(&manifest) {
+            return Err(ManifestError::Field(manifest.location, "metadata.name"));
         }
         self.budget
             .object()
-            .map_err(|exceeded| ManifestError::Syntax(location.clone(), exceeded.to_string()))?;
-        self.manifests.push(Manifest {
-            location,
-            object: value,
-            text: Arc::clone(text),
-            warnings: Vec::new(),
-        });
+            .map_err(|exceeded| ManifestError::Syntax(manifest.location.clone(), exceeded.to_string()))?;
+        self.manifests.push(manifest);
         Ok(())
     }
+}
+
+/// Whether an object gets a new name at each sync, as a hook of Argo CD does, and so cannot matter to kflare.
+fn is_hook(manifest: &Manifest) -> bool {
+    let routed = manifest.object["kind"].as_str().and_then(Watched::of);
+    is_word(&manifest.object["metadata"]["generateName"])
+        && routed.is_none_or(|of| of.role == Role::Backend)
+        && !validation::looks_like_kflare_resource(manifest)
 }
 
 fn is_word(value: &Value) -> bool {
@@ -194,6 +202,12 @@ fn split(file: &str, text: &str) -> Result<Vec<(usize, String)>, ManifestError> 
     let mut documents: Vec<(usize, String)> = Vec::new();
     let mut current = (1, String::new());
     for (number, line) in (1..).zip(text.lines().chain([SEPARATOR])) {
+        // The YAML parser would take this for the end of the document, and drop what follows.
+        if line.split('\r').skip(1).any(|rest| rest.starts_with(SEPARATOR)) {
+            let location = Location { file: file.to_owned(), document: documents.len() + 1, line: number };
+            let problem = "its lines end with a carriage return alone: save the file with LF or CRLF";
+            return Err(ManifestError::Syntax(location, problem.to_owned()));
+        }
         let Some(rest) = line.strip_prefix(SEPARATOR) else {
             current.1.extend([line, "\n"]);
             continue;

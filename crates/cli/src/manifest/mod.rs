@@ -1,16 +1,20 @@
 //! Reads Kubernetes manifests from files, directories and standard input, and records the file and line of each object
 //! for error messages. It accepts what `kubectl apply` accepts and reads the same values, which `testing/manifests` checks.
-//! Schema validation is left to the API server.
+//! It also accepts what Flux and Argo CD do: files of SOPS, hooks without a name, and other files in a directory. Schema
+//! validation is left to the API server.
 
 pub(crate) mod admission;
 pub(crate) mod apply;
 mod budget;
 mod document;
+pub(crate) mod encrypted;
 pub(crate) mod field;
 mod json;
+pub(crate) mod left_out;
 pub(crate) mod scalar;
 pub(crate) mod skipped;
 pub(crate) mod source;
+pub(crate) mod usage;
 pub(crate) mod validation;
 mod yaml;
 
@@ -116,10 +120,11 @@ impl Manifest {
     pub(crate) fn title(&self) -> String {
         let word = |pointer: &str| {
             let word = self.object.pointer(pointer).and_then(Value::as_str);
+            let word = word.map(|word| if encrypted::has_ciphertext(word) { encrypted::MASK } else { word });
             word.map(|word| terminal::cut(word, WORD_SHOWN))
         };
         let kind = word("/kind").unwrap_or_default();
-        let name = word("/metadata/name").unwrap_or_default();
+        let name = word("/metadata/name").or_else(|| word("/metadata/generateName")).unwrap_or_default();
         let title = match word("/metadata/namespace") {
             Some(namespace) => format!("{kind} {namespace}/{name}"),
             None => format!("{kind} {name}"),
@@ -213,7 +218,9 @@ pub(crate) fn read(paths: &[PathBuf], more: &ManifestArguments) -> Result<Vec<Ma
     for path in paths {
         for file in source::files(path, more.recursive)? {
             let text = source::text(&file, &mut documents.budget)?;
-            documents.parse(&source::name(&file), &text)?;
+            if file == *path || may_have_objects(&file, &text) {
+                documents.parse(&source::name(&file), &text)?;
+            }
         }
     }
     // As in kubectl, empty input is an error: the command that produced it has probably failed.
@@ -222,6 +229,17 @@ pub(crate) fn read(paths: &[PathBuf], more: &ManifestArguments) -> Result<Vec<Ma
         return Err(ManifestError::NoObjects(inputs));
     }
     Ok(documents.manifests)
+}
+
+/// Whether a file that was found in a directory is meant as a manifest. Like Argo CD, this passes over files such as
+/// `values.yaml` and `.sops.yaml`. A manifest that lacks one of its three fields is still read, and rejected.
+fn may_have_objects(file: &Path, text: &str) -> bool {
+    let lower_case = text.to_ascii_lowercase();
+    let has_key =
+        |key: &&str| lower_case.lines().any(|line| is_content(line) && after_key(line, key).is_some());
+    ["apiversion", "kind", "metadata"].into_iter().filter(has_key).count() >= 2
+        || file.file_stem().is_some_and(|name| name == "kustomization")
+        || encrypted::is_one_value(text)
 }
 
 /// Reads a text file that is not a manifest, with the same encodings and size limit.

@@ -269,9 +269,9 @@ fn a_namespace_with_an_invalid_name_is_called_invalid_and_gets_no_command() {
     let refusal = |namespace: &str| {
         let text =
             format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, namespace: {namespace:?}}}\n");
+        admission.namespace(namespace);
         admission.apply(&parse("a.yaml", &text).unwrap()[0], None).unwrap_err().to_string()
     };
-    assert!(refusal("shop").contains("`kubectl create namespace shop`"));
     for namespace in ["a;touch ran", "Shop", " shop", "a/b", "$(id)", "-n"] {
         let error = refusal(namespace);
         assert!(error.contains("metadata.namespace is invalid") && !error.contains("kubectl"), "{error}");
@@ -282,4 +282,36 @@ fn a_namespace_with_an_invalid_name_is_called_invalid_and_gets_no_command() {
 fn the_url_in_the_suggested_command_is_quoted() {
     let error = read_files(&["https://example.com/a.yaml?b=1&c=2".into()]).unwrap_err().to_string();
     assert!(error.contains("curl -fsSL 'https://example.com/a.yaml?b=1&c=2' |"), "{error}");
+}
+
+#[test]
+fn a_file_of_a_directory_is_passed_over_only_if_it_is_no_manifest() {
+    use super::encrypted::tests::encrypted;
+    let is_read = |name: &str, text: &str| may_have_objects(Path::new(name), text);
+    let values = encrypted(serde_json::json!({ "password": "a" }), &["/password"]).to_string();
+    let binary = encrypted(serde_json::json!({ "data": "a" }), &["/data"]).to_string();
+    for text in ["creation_rules: []\n", "- enabled: true\n", "controller:\n  kind: DaemonSet\n", &values] {
+        assert!(!is_read("a.yaml", text), "{text}");
+    }
+    for text in ["Kind: Ingress\nmetadata: {name: a}\n", r#"{"apiVersion":"v1","kind":"List"}"#, &binary] {
+        assert!(is_read("a.yaml", text), "{text}");
+    }
+    assert!(is_read("kustomization.yaml", "resources: []\n"));
+}
+
+#[test]
+fn only_an_object_that_cannot_matter_may_lack_a_name() {
+    let hook = |version: &str, kind: &str| {
+        parse("a.yaml", &format!("{{apiVersion: {version}, kind: {kind}, metadata: {{generateName: a-}}}}"))
+    };
+    assert_eq!(hook("batch/v1", "Job").unwrap()[0].title(), "Job a-");
+    assert!(
+        hook("networking.k8s.io/v1", "Ingress").is_err() && hook(kinds::names::API_VERSION, "Zone").is_err()
+    );
+}
+
+#[test]
+fn a_separator_after_a_carriage_return_alone_is_an_error() {
+    let object = "apiVersion: v1\rkind: Namespace\rmetadata: {name: a}\r";
+    assert!(error(&format!("{object}---\r{object}")).ends_with("save the file with LF or CRLF"));
 }

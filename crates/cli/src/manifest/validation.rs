@@ -111,14 +111,9 @@ impl ValidationError {
             return Self::of_kind(manifest);
         }
         if status.reason == Reason::NotFound && status.details.kind == "namespaces" {
-            let name = &status.details.name;
-            let complaint = match crate::flags::scope::namespace(name) {
-                Ok(valid) if valid == *name => format!(
-                    "namespace {name} does not exist: create it with `kubectl create namespace {}`, or add its manifest",
-                    quoted(name)
-                ),
-                _ => format!("metadata.namespace is invalid: {}", crate::flags::scope::NAMESPACE_SYNTAX),
-            };
+            // The commands create each namespace that has a valid name.
+            let complaint =
+                format!("metadata.namespace is invalid: {}", crate::flags::scope::NAMESPACE_SYNTAX);
             return Self::of_field(manifest, &["metadata", "namespace"], &complaint);
         }
         if status.reason == Reason::RequestEntityTooLarge {

@@ -146,6 +146,7 @@ pub async fn preview_with_end(
     config: &Config,
 ) -> (Preview, Ended) {
     let (overlay, count) = (SimulatedWrites::new(world.validates_rules), read_only::Count::default());
+    overlay.predicted(|predicted| predicted.unknown_secrets.clone_from(&world.secrets.unknown));
     let kubernetes = read_only::client(cluster, world.secrets.clone(), overlay.clone());
     let transport = read_only::transport(cloudflare, count.clone(), world.validates_rules);
     let extent = world.traffic.as_ref().map(|traffic| traffic.extent).unwrap_or_default();

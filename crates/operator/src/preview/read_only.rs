@@ -3,7 +3,7 @@
 //! The Kubernetes client also serves Secrets and ConfigMaps from the manifest files and from simulated writes, without
 //! contacting the cluster.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -32,6 +32,8 @@ pub(crate) struct NotARead(Method);
 pub struct Secrets {
     secrets: BTreeMap<Key, Value>,
     config_maps: BTreeMap<Key, Value>,
+    /// The Secrets whose values the manifests do not show.
+    pub(super) unknown: BTreeSet<Key>,
 }
 
 impl fmt::Debug for Secrets {
@@ -45,6 +47,11 @@ impl Secrets {
     /// Adds a Secret, replacing any with the same namespace and name.
     pub fn insert(&mut self, key: Key, secret: Value) {
         self.secrets.insert(key, secret);
+    }
+
+    /// Adds a Secret whose values are unknown. The dry run treats it like one that it may not read.
+    pub fn insert_unknown(&mut self, key: Key) {
+        self.unknown.insert(key);
     }
 
     /// Adds a ConfigMap, replacing any with the same namespace and name.
@@ -101,6 +108,9 @@ pub(crate) fn client(cluster: Option<Client>, secrets: Secrets, overlay: Simulat
             if request.method() != Method::GET {
                 return Err(BoxError::from(NotARead(request.method().clone())));
             }
+            if key_of(request.uri().path(), "/secrets/").is_some_and(|key| secrets.unknown.contains(&key)) {
+                return Ok(answer(StatusCode::FORBIDDEN, &unknown_values()));
+            }
             match known(&request, &secrets, &overlay) {
                 Some(Value::Null) => return Ok(answer(StatusCode::NOT_FOUND, &no_such_object())),
                 Some(known) => return Ok(answer(StatusCode::OK, &known)),
@@ -142,6 +152,13 @@ fn no_such_object() -> Value {
     json!({
         "apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "NotFound", "code": 404,
         "message": "not found in the manifest files, and no cluster is in use",
+    })
+}
+
+fn unknown_values() -> Value {
+    json!({
+        "apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "Forbidden", "code": 403,
+        "message": "the manifests do not show its values",
     })
 }
 

@@ -110,6 +110,9 @@ impl Context {
 pub(super) fn assume_secrets(overlay: &SimulatedWrites, snapshot: &mut Snapshot, forbidden: &BTreeSet<Key>) {
     for member in snapshot.members.values_mut() {
         for key in member.assume_secrets(forbidden) {
+            if overlay.predicted(|predicted| predicted.unknown_secrets.contains(&key)) {
+                continue;
+            }
             let assumption =
                 format!("may not read Secret {key}, so the plan assumes that it exists and has no new value");
             overlay.predicted(|predicted| predicted.assumptions.insert(assumption));

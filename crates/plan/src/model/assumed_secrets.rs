@@ -14,15 +14,20 @@ use super::followed::placeholder;
 use super::secret_input::APPLIED;
 use super::snapshot::{Lookup, Member};
 
+/// Returns what stands for an unknown value, given the `type` of the resource that uses it. A record's content must be valid
+/// for its type. No other kind checks the value.
+#[must_use]
+pub fn assumed_value(record_type: &str) -> &'static str {
+    match record_type {
+        "SRV" => "0 0 0 unknown.invalid",
+        _ => placeholder(record_type),
+    }
+}
+
 impl Member {
     /// Replaces those of the `forbidden` Secrets that the member has tried to read, and returns them.
     pub fn assume_secrets(&mut self, forbidden: &BTreeSet<Key>) -> Vec<Key> {
-        // A record's content must be valid for its type. No other kind checks the value.
-        let value = match as_text(&self.object.spec["type"]) {
-            "SRV" => "0 0 0 unknown.invalid",
-            record_type => placeholder(record_type),
-        };
-        let value: Arc<[u8]> = value.as_bytes().into();
+        let value: Arc<[u8]> = assumed_value(as_text(&self.object.spec["type"])).as_bytes().into();
         let mut secrets: BTreeMap<Key, Data> = BTreeMap::new();
         for input in self.kind.inputs.iter().filter(|input| input.source == Source::Secret) {
             for (place, key) in input.targets(&self.object).filter(|(_, key)| forbidden.contains(key)) {

@@ -5,7 +5,7 @@ pub mod access;
 pub mod act;
 pub(crate) mod api_error;
 pub(crate) mod applied_list;
-mod assumed_secrets;
+pub mod assumed_secrets;
 pub mod awaited;
 pub(crate) mod batch;
 mod claims;

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::as_items;
 use kinds::names::routing::{APPLICATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND, TUNNEL_KIND};
-use kinds::table::{GrantedOn, Permission, Permissions, Scope};
+use kinds::table::{GrantedOn, Permission, Permissions};
 use kinds::{Key, Kind, Resource, names};
 use plan::model::message::listed;
 use plan::model::policy::{Adoption, adoption, forbids_writes};
@@ -24,15 +24,18 @@ use crate::cloudflare::is_in_zone;
 use crate::cloudflare::token_form::TokenForm;
 use crate::cluster::installation::OperatorArguments;
 use crate::cluster::snapshot::{selection, targets};
-use crate::manifest::{Admission, Manifest, validation};
+use crate::manifest::left_out::{Unreadable, UnservedRoutes, rendered_releases};
+use crate::manifest::usage::{DEFAULT_CLASS, Usage};
+use crate::manifest::{Admission, Manifest, encrypted, validation};
 use crate::output::{Cell, TableStyle, harmless, table};
 
-const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";
 const ACCOUNT: &str = "the account";
 const ALL_ZONES: &str = "all zones";
 const HOST_ZONES: &str = "the zones of the hosts";
 const PLANS: &str = "a job that only plans";
 const DEFAULT_TUNNEL: &str = "the default tunnel";
+const WITH_ACCOUNT: &str =
+    "if a CloudflareAccount has this token too, as after `kflare init`, add Account Settings: Read";
 
 /// The classes, Ingresses, Gateways and routes.
 type Routing = BTreeMap<(&'static str, Key), Resource>;
@@ -46,6 +49,8 @@ pub(super) struct Needs {
     accounts: BTreeSet<Key>,
     /// The places that are only known as the zone of a host.
     host_zones: BTreeSet<String>,
+    /// The routes and Gateways that need a permission.
+    routes: BTreeSet<(&'static str, Key)>,
     /// Whether these are the needs of one token that only plans, for all accounts.
     is_for_plans: bool,
 }
@@ -67,7 +72,9 @@ impl Needs {
     }
 
     fn with(self, manifests: &[Manifest], operator: &OperatorArguments) -> anyhow::Result<Self> {
-        let ((resources, routing), mut needs) = (read(manifests)?, self);
+        let (config, mut needs) = (operator.ingress.dry_run_config("", false)?, self);
+        let usage = Usage::of(manifests, "default", &[], &config.sources);
+        let (resources, routing) = read(manifests, &usage, &mut needs.notes)?;
         let is_observed = |it: &Resource| {
             operator.scope.observe_only || forbids_writes(it.annotation(names::MANAGEMENT_POLICY))
         };
@@ -107,29 +114,52 @@ impl Needs {
                 );
             }
         }
-        let zones = resources
-            .values()
-            .filter(|(kind, _)| kind.name == ZONE)
-            .filter_map(|(_, it)| it.spec_str("/name"));
-        let zones = Vec::from_iter(zones);
-        let topology = Topology::of(&operator.ingress.dry_run_config("", false)?, &routing);
-        for (id, owner) in &routing {
-            for token in needs.tokens_of_route(&resources, &routing, id, &topology) {
+        needs.add_routes((&resources, &routing), &Topology::of(&config, &routing), is_observed, operator);
+        let mut unserved = UnservedRoutes::default();
+        for manifest in manifests {
+            let is_counted = usage.name_of(manifest).is_some_and(|name| needs.routes.contains(&name));
+            if !is_counted && let Some(why) = usage.unserved(manifest) {
+                unserved.add(manifest.title(), why);
+            }
+        }
+        needs.notes.extend(unserved.notes());
+        Ok(needs)
+    }
+
+    fn add_routes(
+        &mut self,
+        (resources, routing): (&Resources, &Routing),
+        topology: &Topology,
+        is_observed: impl Fn(&Resource) -> bool,
+        operator: &OperatorArguments,
+    ) {
+        let zones = resources.values().filter(|(kind, _)| kind.name == ZONE);
+        let zones = Vec::from_iter(zones.filter_map(|(_, zone)| zone.spec_str("/name")));
+        for (id, owner) in routing {
+            for token in self.tokens_of_route(resources, routing, id, topology) {
+                self.routes.insert(id.clone());
                 let writes = !is_observed(owner);
-                needs.add_kind(&token, TUNNEL_KIND, writes, ACCOUNT, id.0);
+                self.add_kind(&token, TUNNEL_KIND, writes, ACCOUNT, id.0);
                 for host in traffic::hosts(owner) {
-                    let zone = needs.zone_of_host(host, &zones);
-                    needs.add_kind(&token, ZONE, false, &zone, id.0);
+                    let zone = self.zone_of_host(host, &zones);
+                    self.add_kind(&token, ZONE, false, &zone, id.0);
                     if !names::ingress::disables_dns(&owner.metadata) {
-                        needs.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
+                        self.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
                     }
                 }
-                if owner.annotation(names::LOGIN).is_some() {
-                    needs.add_login(&token, writes);
+                let has_login = owner.annotation(names::LOGIN).is_some();
+                if has_login {
+                    self.add_login(&token, writes);
+                }
+                // Only the default tunnel can do without a CloudflareAccount, which is not Ready until it has read the account.
+                let has_account = token != DEFAULT_TUNNEL || operator.ingress.cloudflare_account.is_some();
+                if (has_login || has_account)
+                    && let Some(account) = kinds::kind(account_kind())
+                {
+                    self.add(&token, account.permissions.read, false, ACCOUNT, account.name);
                 }
             }
         }
-        Ok(needs)
     }
 
     /// Returns the place for a host, given the domains of the manifests' Zones.
@@ -235,10 +265,7 @@ impl Needs {
             Selection::DefaultTunnel => Some(DEFAULT_TUNNEL.to_owned()),
             _ if routing.contains_key(&(INGRESS_CLASS.kind, Key::new("", &name))) => None,
             _ if name == topology.settings.ingress_class => Some(DEFAULT_TUNNEL.to_owned()),
-            _ => {
-                self.notes.insert(format!("Ingresses of the class {name:?} are left out; if kflare serves them, add their IngressClass"));
-                None
-            }
+            _ => None,
         }
     }
 
@@ -275,6 +302,10 @@ impl Needs {
             several => listed(several),
         };
         let mut summary = Self { notes: self.notes.clone(), ..Self::default() };
+        let reads_account = self.needs.values().any(|kinds| kinds.contains(account_kind()));
+        if !reads_account && !self.needs.is_empty() {
+            summary.notes.insert(WITH_ACCOUNT.to_owned());
+        }
         if is_shared {
             summary.notes.insert("if these have separate tokens, -o json lists what each needs".to_owned());
         }
@@ -333,34 +364,46 @@ fn form<'p>(permissions: impl Iterator<Item = (&'p str, &'p str)>) -> String {
     )
 }
 
-/// Validates kflare's resources, because a misspelled kind or field would hide its permission.
-fn read(manifests: &[Manifest]) -> anyhow::Result<(Resources, Routing)> {
+/// Validates kflare's resources, because a misspelled kind or field would hide its permission. SOPS leaves the names of the
+/// fields readable, so an encrypted object still counts.
+fn read(
+    manifests: &[Manifest],
+    usage: &Usage,
+    notes: &mut BTreeSet<String>,
+) -> anyhow::Result<(Resources, Routing)> {
     let admission =
         Admission::new(operator::clock::now()).map_err(|status| anyhow::anyhow!(status.message))?;
-    let (mut resources, mut routing) = (Resources::new(), Routing::new());
+    let (mut resources, mut routing, rendered) =
+        (Resources::new(), Routing::new(), rendered_releases(manifests));
     for mut manifest in manifests.iter().cloned() {
-        let [name, version] =
-            ["kind", "apiVersion"].map(|it| kinds::json::as_text(&manifest.object[it]).to_owned());
-        let is_global =
-            name.ends_with("Class") || kinds::kind(&name).is_some_and(|it| it.scope == Scope::Cluster);
-        let namespace = manifest.object["metadata"]["namespace"].as_str().unwrap_or("default").to_owned();
-        manifest.object["metadata"]["namespace"] = json!(if is_global { "" } else { &namespace });
-        let resource = || {
-            serde_json::from_value::<Resource>(manifest.object.clone())
-                .map_err(|error| validation::ValidationError::of(&manifest, &error.to_string()))
-        };
-        let routed = [INGRESS, INGRESS_CLASS, GATEWAY, GATEWAY_CLASS, HTTP_ROUTE]
-            .into_iter()
-            .find(|it| it.kind == name);
-        if validation::looks_like_kflare_resource(&manifest)
-            || validation::misspelled_builtin(&manifest).is_some()
+        match usage.unreadable(&manifest, &rendered) {
+            Some(Unreadable::Encrypted) => {
+                notes.insert(format!(
+                    "{} may need more, because SOPS has encrypted some of its values",
+                    manifest.title()
+                ));
+            }
+            Some(why) => drop(notes.insert(why.sentence(&manifest))),
+            None if validation::looks_like_kflare_resource(&manifest)
+                || validation::misspelled_builtin(&manifest).is_some() =>
+            {
+                let name = usage.name_of(&manifest).map(|(_, key)| key.namespace.to_string());
+                let namespace = name.unwrap_or_else(|| usage.namespace_of(&manifest).to_owned());
+                admission.namespace(&namespace);
+                manifest.object["metadata"]["namespace"] = json!(namespace);
+                admission.check(&manifest)?;
+            }
+            None => {}
+        }
+        encrypted::mask(&mut manifest.object);
+        let Some((name, resource)) = usage.read(&manifest) else { continue };
+        if let Some(kind) = kinds::kind(name) {
+            resources.insert((name, resource.key()), (kind, resource));
+        } else if [INGRESS, INGRESS_CLASS, GATEWAY, GATEWAY_CLASS, HTTP_ROUTE]
+            .iter()
+            .any(|of| of.kind == name)
         {
-            admission.namespace(&namespace);
-            admission.check(&manifest)?;
-            let resource = resource()?;
-            resources.extend(kinds::kind(&name).map(|kind| ((kind.name, resource.key()), (kind, resource))));
-        } else if let Some(of) = routed.filter(|_| version.contains("networking.k8s.io/")) {
-            routing.extend([resource().map(|it| ((of.kind, it.key()), it))?]);
+            routing.insert((name, resource.key()), resource);
         }
     }
     Ok((resources, routing))

@@ -30,6 +30,8 @@ impl Findings {
             ));
             }
         }
+        let unread = self.unread.iter().filter(|unread| unread.may_hold_data);
+        refusals.extend(unread.map(|unread| format!("the plan cannot judge all data: {}", unread.sentence)));
         self.is_refused = !refusals.is_empty();
         self.notes.extend(refusals.iter().map(|refusal| format!("--fail-on-data-loss: {refusal}")));
     }

@@ -12,7 +12,7 @@ use plan::model::{Act, MemberId, OBSERVE, Request, listed};
 use super::action::{self, Action};
 use super::gaps::ForeignRoutes;
 use super::losses::Losses;
-use super::overlay::Overlay;
+use super::overlay::{Overlay, Unread};
 use super::risks::Risks;
 use super::titles::Titles;
 use super::{notes, phases};
@@ -99,6 +99,8 @@ pub(super) struct Findings {
     pub(super) touches_hosts: bool,
     /// What the plan has left out or assumed, although the manifests may change a host with it.
     pub(super) gaps: Vec<String>,
+    /// The manifests that kflare may need, and that could not be read. Each is also a note and a gap.
+    pub(super) unread: Vec<Unread>,
     pub(super) foreign_routes: ForeignRoutes,
     /// Whether `--fail-on` is set, so that only the manifests' own problems fail the plan.
     pub(super) is_gate: bool,
@@ -263,7 +265,8 @@ impl Findings {
             notes.extend(missing_parent_note(&objects));
             notes.extend(token_source_notes(&objects, &overlay.stand_ins));
         }
-        Self { objects, acts, phases, reads, notes, owners, has_cluster, ..Self::default() }
+        let unread = overlay.unread.clone();
+        Self { objects, acts, phases, reads, notes, owners, has_cluster, unread, ..Self::default() }
     }
 
     pub(super) fn counts(&self) -> Counts {
@@ -307,10 +310,10 @@ impl Findings {
     }
 
     /// Adds the plan for Ingresses and its notes.
-    pub(super) fn add_routing_plan(&mut self, served: RoutingPlan) {
+    pub(super) fn add_routing_plan(&mut self, served: RoutingPlan, why: impl Fn(&Key) -> Option<String>) {
         let absent = |why: &String| format!("{why}; the plan assumes that it does not exist");
         self.notes.extend(served.routes.assumed.iter().map(absent));
-        self.notes.extend(served.skipped_notes());
+        self.notes.extend(served.skipped_notes(why));
         self.served = Some(served);
     }
 
@@ -342,7 +345,7 @@ impl Findings {
 
     /// Whether everything in the plan is confirmed to be in sync. State that was not read does not count as in sync.
     pub(super) fn is_at_rest(&self) -> bool {
-        !(self.has_changes() || self.is_blocked() || self.has_uncompared())
+        !(self.has_changes() || self.is_blocked() || self.has_uncompared()) && self.unread.is_empty()
     }
 
     /// Whether a resource is blocked, or Ingresses are blocked or could not be read.

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use kinds::Key;
 use operator::preview::{Baseline, Ended, Extent, Visitors};
 use plan::MemberId;
+use plan::routing::source::ingress::INGRESS;
 
 use super::dry_run::{DryRun, Planner};
 use super::finding::Findings;
@@ -72,7 +74,11 @@ impl Planner<'_> {
             findings.notes.extend(note);
         }
         if let Some(routes) = routes {
-            findings.add_routing_plan(RoutingPlan {
+            let why = |key: &Key| {
+                let ingress = laid.objects.get(&(INGRESS.kind, key.clone()))?;
+                Some(run.overlay.usage.unserved_ingress(ingress)?.to_string())
+            };
+            let served = RoutingPlan {
                 routes,
                 facts: run.ended.facts.clone(),
                 named: laid.named.clone(),
@@ -80,7 +86,8 @@ impl Planner<'_> {
                 urls: question.urls.to_vec(),
                 has_cluster: self.inventory.is_some(),
                 ..RoutingPlan::default()
-            });
+            };
+            findings.add_routing_plan(served, why);
         }
         findings
     }

@@ -28,7 +28,7 @@ mod people;
 mod phase_table;
 mod phases;
 mod risks;
-pub(crate) mod routing_inputs;
+mod routing_inputs;
 mod settings;
 pub(crate) mod simulated;
 #[cfg(test)]

@@ -13,12 +13,11 @@ use serde_json::{Value, json};
 
 use super::PlanRequest;
 use crate::cluster::{ClusterError, Gateways};
+use crate::manifest::left_out::is_release;
+use crate::manifest::usage::CHART_CLASS;
 use crate::output::progress::ProgressHandle;
 use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{Live, kind_of};
-
-/// The name of the chart's GatewayClass.
-pub(crate) const CHART_CLASS: &str = "cloudflare-tunnel";
 
 /// Whether an object of Gateway API has the class, the controller name, an annotation or the finalizer of kflare.
 fn mentions_kflare(object: &Value) -> bool {
@@ -63,6 +62,8 @@ fn need(
     // A DNSPublisher leaves the hosts of tunnels alone.
     (is_used && named.iter().any(speaks)
         || present.contains(PUBLISHER_KIND)
+        // The cluster's classes and Gateways say whether a chart's values ask for kflare.
+        || question.manifests.iter().any(is_release)
         || question.prune.is_some()
         || question.all)
         .then_some(Extent::OwnershipOnly)

@@ -20,6 +20,7 @@ pub(crate) mod session;
 mod setup;
 mod stand_ins;
 mod summary;
+mod unread;
 mod welcome;
 
 use std::cell::RefCell;

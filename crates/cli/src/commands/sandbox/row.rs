@@ -16,7 +16,7 @@ use plan::MemberId;
 use plan::trace::{Affected, Facts, Summary};
 use serde_json::{Value, json};
 
-use crate::commands::plan::routing_inputs::CHART_CLASS;
+use crate::manifest::usage::CHART_CLASS;
 use crate::output::table::{Cell, TableStyle, least, lines};
 use crate::output::terminal::{Tone, harmless};
 

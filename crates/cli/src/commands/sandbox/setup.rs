@@ -10,7 +10,9 @@ use sandbox::kubernetes::ApiServer;
 use serde_json::json;
 
 use super::stand_ins::StandIns;
-use super::{copied, registration};
+use super::{copied, registration, unread};
+use crate::manifest::left_out::UnservedRoutes;
+use crate::manifest::usage::Usage;
 use crate::manifest::{self, Manifest, ValidationError, skipped, validation};
 use crate::output::progress::Progress;
 
@@ -46,6 +48,7 @@ pub(super) fn load(
 ) -> anyhow::Result<Vec<String>> {
     let ours = manifests.iter().filter(|manifest| validation::is_ours(manifest));
     let mut notes: Vec<String> = ours.flat_map(Manifest::notes).collect();
+    notes.extend(unread::replace(manifests)?);
     notes.extend(copied::reset(manifests));
     // An operator that the user starts has its own flags in place of the chart's.
     let stand_ins = if has_operator { StandIns::of(manifests)? } else { StandIns::default() };
@@ -56,9 +59,22 @@ pub(super) fn load(
         world.cloudflare.activate_zone(&world.cloudflare.add_zone(&stand_ins.account, zone, plan));
     }
     registration::replace_placeholder(manifests);
-    notes.extend(skipped::note(&apply(world, manifests, progress)?));
+    notes.extend(apply(world, manifests, progress)?);
+    if has_operator {
+        notes.extend(unserved_routes(manifests).notes());
+    }
     assign_addresses(world);
     Ok(notes)
+}
+
+fn unserved_routes(manifests: &[Manifest]) -> UnservedRoutes {
+    let (usage, mut routes) = (Usage::without_cluster(manifests), UnservedRoutes::default());
+    for manifest in manifests {
+        if let Some(why) = usage.unserved(manifest) {
+            routes.add(manifest.title(), why);
+        }
+    }
+    routes
 }
 
 /// Does what a load balancer's controller would, so that the records of a Service have content.
@@ -85,14 +101,15 @@ pub(super) fn demo_operator(registry: &RegistryConfig) -> anyhow::Result<Vec<Man
     Ok(manifest::parse("demo-operator.yaml", &text)?)
 }
 
-/// Applies namespaces first, then the other manifests in order. Returns the titles of those that are skipped because
-/// neither kflare nor the sandbox knows their kind. The error lists all rejected manifests.
+/// Applies namespaces first, then the other manifests in order. Returns notes about those that are skipped. The error
+/// lists the rejected manifests that kflare needs.
 pub(super) fn apply(
     world: &World,
     manifests: &[Manifest],
     progress: &Progress,
 ) -> anyhow::Result<Vec<String>> {
-    let (mut errors, mut unknown) = (Vec::new(), Vec::new());
+    let (mut errors, mut unknown, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+    let usage = Usage::without_cluster(manifests);
     let (namespaces, others): (Vec<_>, Vec<_>) =
         manifests.iter().partition(|manifest| manifest.object["kind"] == "Namespace");
     for (done, manifest) in namespaces.into_iter().chain(others).enumerate() {
@@ -113,12 +130,16 @@ pub(super) fn apply(
             Err(status) if validation::is_unserved(&status) && is_unrelated() => {
                 unknown.push(skipped::title(manifest))
             }
+            Err(status) if !usage.needs(manifest) => {
+                notes.push(skipped::rejected_note(manifest, &ValidationError::read(manifest, &status)));
+            }
             Err(status) => {
                 errors.extend(ValidationError::read(manifest, &status).to_string().lines().map(str::to_owned))
             }
         }
     }
-    if errors.is_empty() { Ok(unknown) } else { Err(anyhow!(abridged(errors.iter(), ERRORS_SHOWN, "\n"))) }
+    notes.extend(skipped::note(&unknown));
+    if errors.is_empty() { Ok(notes) } else { Err(anyhow!(abridged(errors.iter(), ERRORS_SHOWN, "\n"))) }
 }
 
 /// Creates a missing namespace, since manifests often assume that theirs exists.

@@ -12,7 +12,7 @@ use plan::model::listed;
 use plan::model::resources::{account_kind, zone_kind};
 use serde_json::Value;
 
-use crate::commands::plan::routing_inputs::CHART_CLASS;
+use crate::manifest::usage::CHART_CLASS;
 use crate::manifest::{self, Manifest};
 
 /// What the manifests lack.

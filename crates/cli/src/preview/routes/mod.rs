@@ -98,10 +98,17 @@ impl RoutingPlan {
             .filter(move |(key, told)| (self.is_shown(key) || closed.contains(key)) && !told.is_empty())
     }
 
-    /// Notes for the selected Ingresses whose class kflare does not serve.
-    pub(crate) fn skipped_notes(&self) -> impl Iterator<Item = String> {
-        let named = self.routes.foreign.iter().filter(|key| self.named.contains_key(key));
-        named.map(|key| format!("kflare does not publish Ingress {key}: it gets no rules, and any that kflare created are removed"))
+    /// Notes for the selected Ingresses that kflare does not serve. `why` gives the reason.
+    pub(crate) fn skipped_notes(
+        &self,
+        why: impl Fn(&kinds::Key) -> Option<String>,
+    ) -> impl Iterator<Item = String> {
+        self.routes.foreign.iter().filter(|key| self.named.contains_key(key)).map(move |key| {
+            match why(&key.key()) {
+                Some(why) => format!("kflare does not publish Ingress {key}, because {why}"),
+                None => format!("kflare does not publish Ingress {key}: it gets no rules, and any that kflare created are removed"),
+            }
+        })
     }
 
     /// Whether a selected route is blocked, a tunnel's rules are invalid, or Cloudflare could not be read.

@@ -19,6 +19,8 @@ pub(crate) struct PredictedState {
     pub(crate) uncompared: BTreeMap<MemberId, Hold>,
     /// Says what the dry run has assumed, because Cloudflare did not show it.
     pub(crate) assumptions: BTreeSet<String>,
+    /// The Secrets whose values the manifests do not show. The command says what is assumed about them.
+    pub(crate) unknown_secrets: BTreeSet<kinds::Key>,
     /// The kinds and tokens for which the dry run has tested whether an empty list hides objects.
     pub(crate) probed: BTreeSet<(&'static str, plan::CredId)>,
     /// The rule resources that Cloudflare should have validated, but could not.

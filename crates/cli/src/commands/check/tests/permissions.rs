@@ -233,3 +233,68 @@ fn the_recipes_need_one_token() {
     let tokens = json["permissions"].as_array().unwrap().iter().map(|row| row["token"].as_str().unwrap());
     assert_eq!(Vec::from_iter(BTreeSet::from_iter(tokens)), ["CloudflareAccount main", "the default tunnel"]);
 }
+
+#[test]
+fn the_printed_permissions_suffice_for_the_ingress_of_the_readme() {
+    let readme = include_str!("../../../../../../README.md");
+    let ingress = readme.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap();
+    let granted = names(printed(&manifest::parse("README.md", ingress).unwrap(), "", ""));
+    in_world(Options { ingress: Some(String::new()), ..Options::default() }, async |world| {
+        let zone = world.cloudflare.add_zone(ACCOUNT_ID, "example.com", sandbox::cloudflare::Plan::Free);
+        world.cloudflare.activate_zone(&zone);
+        world.cloudflare.set_token(TOKEN, token(&granted));
+        apply(world, include_str!("../../../../../../scenarios/ingress/class.yaml"));
+        apply(world, "{apiVersion: v1, kind: Service, metadata: {name: blog}, spec: {ports: [{port: 80}]}}");
+        apply(world, ingress);
+        run(world).await;
+        let login = world.kubernetes.get("AccessApplication", Some("default"), "blog.example.com").unwrap();
+        assert_eq!(
+            serde_json::from_value::<Resource>(json!(login)).unwrap().ready(),
+            Some("True"),
+            "{granted:?}"
+        );
+    });
+}
+
+#[test]
+fn every_token_of_an_account_resource_may_read_the_account() {
+    let web = include_str!("../../../../../../scenarios/ingress/web.yaml");
+    let class = "{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: cloudflare-tunnel}, spec: {controller: \
+                 kflare.dev/ingress, parameters: {apiGroup: kflare.dev, kind: Tunnel, name: a, namespace: a, scope: Namespace}}}";
+    for (text, operator, is_needed) in [
+        (web.to_owned(), "", false),
+        (web.to_owned(), "--cloudflare-account main", true),
+        (format!("{web}---\n{class}"), "", true),
+    ] {
+        let needs =
+            super::super::permissions::Needs::of(&manifest::parse("", &text).unwrap(), &flags(operator))
+                .unwrap();
+        assert_eq!(
+            needs.json().to_string().contains("Account Settings: Read"),
+            is_needed,
+            "{operator} {text}"
+        );
+        assert!(needs.render(false).contains("Account Settings: Read"));
+    }
+}
+
+#[test]
+fn an_encrypted_manifest_needs_the_permissions_of_the_plain_one() {
+    use crate::manifest::encrypted::tests::encrypted;
+    let mut manifests =
+        manifest::parse("", include_str!("../../../../../../scenarios/ingress/web.yaml")).unwrap();
+    manifests.extend(
+        manifest::parse("", include_str!("../../../../../../scenarios/dns_record/www.yaml")).unwrap(),
+    );
+    let plain = names(printed(&manifests, "", ""));
+    let hidden = |manifest: Manifest, field| encrypted(manifest.object, &[field]).to_string();
+    let hidden =
+        manifests.into_iter().zip(["/spec", "/spec/rules", "/spec/content"]).map(|(a, b)| hidden(a, b));
+    let other = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: lan, labels: {a: 1}}, spec: {ingressClassName: nginx}}";
+    let text = Vec::from_iter(hidden.chain([other.to_owned()])).join("\n---\n");
+    let manifests = manifest::parse("", &text).unwrap();
+    assert_eq!(names(printed(&manifests, "", "")), plain);
+    let shown = super::super::permissions::Needs::of(&manifests, &flags("")).unwrap().json().to_string();
+    assert!(!shown.contains("AES256") && shown.contains("may need more, because SOPS"), "{shown}");
+    assert!(shown.contains("Ingress lan is left out, because IngressClass nginx was not found"), "{shown}");
+}

@@ -1,6 +1,5 @@
 //! Errors from merging manifests over a cluster's objects.
 
-use kinds::Key;
 use kinds::listing::abridged;
 
 use crate::cluster::ClusterError;
@@ -20,8 +19,8 @@ pub(in crate::commands::plan) enum OverlayError {
     Crds(#[source] sandbox::kubernetes::Status),
     #[error("{0}: cannot parse the object after applying the manifest: {1}")]
     Unreadable(Location, serde_json::Error),
-    #[error("{}{title} has no token: set CLOUDFLARE_API_TOKEN, or add the Secret {secret} to the manifests", at(.location))]
-    NoToken { location: Option<Location>, title: String, secret: Key },
+    #[error("{}{title} has no token: set CLOUDFLARE_API_TOKEN, {advice}", at(.location))]
+    NoToken { location: Option<Location>, title: String, advice: String },
 }
 
 fn at(location: &Option<Location>) -> String {

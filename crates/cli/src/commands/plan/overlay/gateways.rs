@@ -13,8 +13,8 @@ use serde_json::json;
 
 use super::{Layer, OverlayError};
 use crate::cluster::gateways::crd;
-use crate::commands::plan::routing_inputs::CHART_CLASS;
 use crate::manifest::Manifest;
+use crate::manifest::usage::CHART_CLASS;
 use crate::preview::routing_objects::{PlannedRoutes, kind_of, route_key};
 
 impl Layer<'_> {

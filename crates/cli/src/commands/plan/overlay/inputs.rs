@@ -102,7 +102,7 @@ impl Layer<'_> {
             return None;
         }
         let mut stored =
-            self.admission.apply(manifest, live).map_err(|error| self.refused.push(error)).ok()?;
+            self.admission.apply(manifest, live).map_err(|error| self.refuse(manifest, error)).ok()?;
         stored["metadata"] = json!({
             "name": key.name, "namespace": key.namespace, "uid": uid, "resourceVersion": version,
             "labels": stored["metadata"]["labels"], "annotations": stored["metadata"]["annotations"],
@@ -112,19 +112,59 @@ impl Layer<'_> {
         Some(stored)
     }
 
-    /// Creates a placeholder with the environment's token for each referenced Secret that is not among the manifests.
+    /// Lets the dry run treat each used Secret whose values are unknown like one that it may not read. A token is needed to plan
+    /// at all, so the cluster's stays in use. Afterwards, `unknown_secrets` has only those with a token that the cluster lacks.
+    pub(super) async fn unknown_secrets(&mut self) -> Result<(), OverlayError> {
+        if self.unknown_secrets.is_empty() {
+            return Ok(());
+        }
+        let readers = self.readers();
+        let places =
+            self.objects.values().filter_map(|(kind, resource)| object::token_place(&kind.secret?, resource));
+        let tokens = BTreeSet::from_iter(places.map(|(secret, _)| secret));
+        for (key, why) in std::mem::take(&mut self.unknown_secrets) {
+            self.overlay
+                .readers
+                .extend(readers.get(&(Source::Secret, key.clone())).into_iter().flatten().cloned());
+            let mut assumption = "the plan assumes that it exists and has no new value".to_owned();
+            if !tokens.contains(&key) {
+                self.overlay.world.secrets.insert_unknown(key.clone());
+            } else if !self.may_have_secret(&key).await? {
+                assumption = format!("{} is used instead", names::TOKEN_VARIABLE);
+                self.unknown_secrets.insert(key.clone(), why.clone());
+            }
+            self.overlay.notes.push(format!("Secret {key} {why}, so {assumption}"));
+        }
+        Ok(())
+    }
+
+    async fn may_have_secret(&self, key: &Key) -> Result<bool, ClusterError> {
+        let Some(cluster) = self.cluster else { return Ok(false) };
+        match cluster.input(Source::Secret, key).await {
+            Err(ClusterError::ReadOnlyForbidden { .. }) => Ok(true),
+            live => Ok(live?.is_some()),
+        }
+    }
+
+    /// Creates a placeholder with the environment's token for each token Secret that the manifests do not show and that no
+    /// cluster has. Beside a cluster, a Secret that no manifest defines is missing.
     pub(super) fn tokens(&mut self, token: Option<&str>) -> Result<(), OverlayError> {
         let mut missing: BTreeMap<Key, BTreeMap<String, &str>> = BTreeMap::new();
         for (member, (kind, resource)) in &self.objects {
             let location = kind.secret.and_then(|reference| object::token_place(&reference, resource));
             let Some((secret, entry)) = location else { continue };
-            if self.overlay.world.secrets.contains(&secret) {
+            let unknown = self.unknown_secrets.get(&secret);
+            if self.overlay.world.secrets.contains(&secret) || self.cluster.is_some() && unknown.is_none() {
                 continue;
             }
             let Some(token) = token else {
                 let location = self.overlay.named.get(member).cloned();
                 let title = format!("{} {}", kind.name, member.key);
-                return Err(OverlayError::NoToken { location, title, secret });
+                let advice = match unknown {
+                    Some(why) => format!("because Secret {secret} {why}"),
+                    None => format!("or add the Secret {secret} to the manifests"),
+                };
+                return Err(OverlayError::NoToken { location, title, advice });
             };
             missing.entry(secret).or_default().insert(entry, token);
         }

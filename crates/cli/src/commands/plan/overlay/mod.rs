@@ -4,8 +4,10 @@
 mod error;
 mod gateways;
 mod inputs;
+mod namespaces;
 mod prune;
 mod sources;
+mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,14 +24,12 @@ use plan::routing::model::config::RoutingConfig;
 use serde_json::{Value, json};
 
 pub(super) use self::error::OverlayError;
-use super::{annotations, exported, gaps, notes};
+use super::{annotations, exported, notes};
 use crate::cluster::crds::OutdatedCrd;
+use crate::manifest::usage::Usage;
 use crate::manifest::{Admission, Location, Manifest, ValidationError, skipped, validation};
 use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{self, Live, PlannedRoutes, is_edit};
-
-/// The namespace for manifests that set none, if there is neither `--namespace` nor a cluster.
-const DEFAULT_NAMESPACE: &str = "default";
 
 /// The operation to simulate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +38,14 @@ pub(super) enum Intent {
     Apply,
     /// `kubectl delete`.
     Delete,
+}
+
+/// An object that kflare may need, and that the plan could not read.
+#[derive(Clone, Debug)]
+pub(super) struct Unread {
+    /// Names the object and the reason.
+    pub(super) sentence: String,
+    pub(super) may_hold_data: bool,
 }
 
 /// The cluster's state after the manifests are applied or deleted.
@@ -65,6 +73,10 @@ pub(super) struct Overlay {
     pub(super) notes: Vec<String>,
     /// Those that fail a gate, because the manifests may change a host in a way that the plan does not show.
     pub(super) gaps: Vec<String>,
+    /// What kflare needs of the manifests.
+    pub(super) usage: Usage,
+    /// The manifests that it may need, and that could not be read.
+    pub(super) unread: Vec<Unread>,
 }
 
 /// Builds an [`Overlay`] from manifests and, optionally, a cluster snapshot.
@@ -84,6 +96,13 @@ pub(super) struct Layer<'c> {
     ended: BTreeSet<String>,
     /// The names of skipped objects of unrelated kinds.
     others: Vec<String>,
+    /// The objects whose manifests are not merged, and that are not pruned either.
+    kept: BTreeSet<(&'static str, Key)>,
+    /// The used Secrets whose values the manifests do not show, each with the reason.
+    unknown_secrets: BTreeMap<Key, String>,
+    /// The namespaces that the manifests name, and of those the ones that neither they nor the cluster define.
+    named_namespaces: BTreeSet<String>,
+    assumed_namespaces: BTreeSet<String>,
 }
 
 impl<'c> Layer<'c> {
@@ -105,6 +124,10 @@ impl<'c> Layer<'c> {
             refused: Vec::new(),
             ended: BTreeSet::new(),
             others: Vec::new(),
+            kept: BTreeSet::new(),
+            unknown_secrets: BTreeMap::new(),
+            named_namespaces: BTreeSet::new(),
+            assumed_namespaces: BTreeSet::new(),
         };
         let Some(cluster) = cluster else { return Ok(layer) };
         (layer.overlay.world.complete, layer.overlay.has_cluster) = (true, true);
@@ -126,7 +149,7 @@ impl<'c> Layer<'c> {
         Ok(layer)
     }
 
-    /// Sets the namespace for manifests that have none. Manifests in another namespace are rejected.
+    /// Sets the namespace for manifests that have none.
     pub(super) fn within(self, namespace: Option<&str>) -> Self {
         Self { namespace: namespace.map(str::to_owned), ..self }
     }
@@ -148,9 +171,10 @@ impl<'c> Layer<'c> {
         token: Option<&str>,
     ) -> Result<Overlay, OverlayError> {
         self.install_gateway_crds(&manifests).await?;
-        self.overlay.notes.extend(notes::unrendered(&manifests));
-        self.overlay.gaps.extend(gaps::unrendered(&manifests));
         let has_selected = self.selects_any(&manifests);
+        let named = manifests.iter().map(|manifest| as_text(&manifest.object["metadata"]["namespace"]));
+        self.named_namespaces = named.map(str::to_owned).collect();
+        let manifests = self.readable(manifests, intent);
         let (first, rest): (Vec<_>, Vec<_>) = manifests.into_iter().partition(|m| is(m, "v1", "Namespace"));
         let mut defined: prune::Defined = first.iter().map(prune::name_of).collect();
         for manifest in first {
@@ -160,7 +184,7 @@ impl<'c> Layer<'c> {
         let (mut inputs, mut given) = (Vec::new(), Vec::new());
         for mut manifest in rest {
             let other = skipped::title(&manifest);
-            self.location(&mut manifest);
+            self.place(&mut manifest, intent);
             defined.insert(prune::name_of(&manifest));
             given.extend(sources::kind_of(&manifest).map(|of| (of, manifest.clone(), other.clone())));
             if intent == Intent::Apply {
@@ -205,54 +229,11 @@ impl<'c> Layer<'c> {
         self.overlay
             .notes
             .extend(places.iter().filter_map(|((_, title), places)| notes::repeated(title, places)));
-        if self.cluster.is_none() {
-            self.tokens(token)?;
-        }
+        self.unknown_secrets().await?;
+        self.tokens(token)?;
         self.overlay.notes.extend(skipped::note(&self.others));
         self.overlay.world.objects = self.objects.into_values().collect();
         Ok(self.overlay)
-    }
-
-    /// Fills in a manifest's namespace as kubectl does, and rejects one that conflicts with `--namespace`.
-    fn location(&mut self, manifest: &mut Manifest) {
-        if let Some(of) = routing_objects::kind_of(manifest) {
-            manifest.object["apiVersion"] = json!(of.api_version);
-            // kustomize gives a namespace to every kind that it does not know to be cluster-scoped.
-            if let Some(metadata) =
-                manifest.object["metadata"].as_object_mut().filter(|_| of.scope == Scope::Cluster)
-            {
-                metadata.remove("namespace");
-            }
-        }
-        let is_cluster_wide = manifest.object["kind"]
-            .as_str()
-            .and_then(kinds::kind)
-            .is_some_and(|kind| kind.scope == Scope::Cluster)
-            || routing_objects::kind_of(manifest).is_some_and(|of| of.scope == Scope::Cluster);
-        let namespace = as_text(&manifest.object["metadata"]["namespace"]).to_owned();
-        if is_cluster_wide || !manifest.object["metadata"].is_object() {
-            return;
-        }
-        if let Some(asked) =
-            self.namespace.as_ref().filter(|asked| !namespace.is_empty() && **asked != namespace)
-        {
-            let complaint = format!(
-                "metadata.namespace does not match --namespace {asked}: remove one of them, or pass \
-                 --namespace {namespace}"
-            );
-            self.refused.push(ValidationError::of_field(manifest, &["metadata", "namespace"], &complaint));
-        }
-        let namespace = match (namespace.as_str(), &self.namespace, self.cluster) {
-            ("", Some(asked), _) => asked.clone(),
-            ("", None, Some(cluster)) => cluster.client.default_namespace().to_owned(),
-            ("", None, None) => DEFAULT_NAMESPACE.to_owned(),
-            _ => namespace,
-        };
-        // Without a cluster, assume that every namespace exists. With one, it must be in the cluster or in a manifest.
-        if self.cluster.is_none_or(|_| self.overlay.world.namespaces.contains_key(&namespace)) {
-            self.admission.namespace(&namespace);
-        }
-        manifest.object["metadata"]["namespace"] = Value::String(namespace);
     }
 
     /// Checks the manifest's `uid` and `resourceVersion` against the existing object. A different UID is an error and
@@ -263,7 +244,9 @@ impl<'c> Layer<'c> {
             self.overlay.notes.extend(exported::outdated(manifest, version));
         }
         let fits = refusal.is_none();
-        self.refused.extend(refusal);
+        if let Some(refusal) = refusal {
+            self.refuse(manifest, refusal);
+        }
         fits
     }
 
@@ -291,7 +274,7 @@ impl<'c> Layer<'c> {
                     }
                     self.overlay.world.namespaces.insert(name, labels);
                 }
-                Err(refusal) => self.refused.push(refusal),
+                Err(refusal) => self.refuse(manifest, refusal),
             },
             Intent::Delete => self.delete_namespace(&name, &manifest.location),
         }
@@ -354,7 +337,7 @@ impl<'c> Layer<'c> {
         let is_ending = self.cluster.is_some_and(|cluster| cluster.terminating.contains(namespace));
         if is_ending {
             let complaint = format!("namespace {namespace} is being deleted and accepts no new objects");
-            self.refused.push(ValidationError::of(manifest, &complaint));
+            self.refuse(manifest, ValidationError::of(manifest, &complaint));
         }
         !is_ending
     }
@@ -450,7 +433,7 @@ impl<'c> Layer<'c> {
                     .map_err(|error| OverlayError::Unreadable(manifest.location.clone(), error))?;
                 laid.apply(of, manifest, stored, self.now);
             }
-            Err(refusal) => self.refused.push(refusal),
+            Err(refusal) => self.refuse(manifest, refusal),
         }
         Ok(())
     }

@@ -47,16 +47,24 @@ impl<'c> Layer<'c> {
             .is_some_and(|selector| manifests.iter().any(|manifest| selects(selector, &labels(manifest))))
     }
 
+    /// Returns the namespaces to which `--namespace` limits the pruning: that one, and those that the manifests name.
+    pub(super) fn pruned_namespaces(&self) -> Option<BTreeSet<String>> {
+        let asked = self.namespace.as_ref()?;
+        Some(self.named_namespaces.iter().chain([asked]).cloned().collect())
+    }
+
     /// `has_selected` says that the selector matches one of the manifests.
     pub(super) fn prune(&mut self, defined: &Defined, has_selected: bool) {
         let Some(selector) = self.prune else { return };
-        let (only, mut has_match) = (self.namespace.clone(), false);
+        let (only, kept, mut has_match) = (self.pruned_namespaces(), self.kept.clone(), false);
         let mut is_pruned = |kind: &str, key: &Key, labels: &BTreeMap<String, String>| {
-            let is_in_scope =
-                key.namespace.is_empty() || only.as_ref().is_none_or(|only| *only == key.namespace);
+            let is_in_scope = key.namespace.is_empty()
+                || only.as_ref().is_none_or(|only| only.contains(key.namespace.as_str()));
             let is_selected = is_in_scope && selects(selector, labels);
             has_match |= is_selected;
-            is_selected && !defined.contains(&(kind.to_owned(), key.clone()))
+            is_selected
+                && !defined.contains(&(kind.to_owned(), key.clone()))
+                && !kept.iter().any(|(of, own)| *of == kind && own == key)
         };
         // The application of a login annotation has no manifest, and goes only with its routes.
         let applied = self.overlay.before.iter().filter(|(_, resource)| !names::is_login(resource));
@@ -80,7 +88,7 @@ impl<'c> Layer<'c> {
             let note = "no object in the cluster matches --selector, so nothing is pruned; check its labels";
             self.overlay.notes.push(note.to_owned());
             // The manifests that bring the label must be able to pass.
-            if !has_selected && !defined.is_empty() {
+            if !has_selected && !(defined.is_empty() && self.kept.is_empty()) {
                 let gap = "--selector matches no object and no manifest, so it cannot see what is removed";
                 self.overlay.gaps.push(gap.to_owned());
             }

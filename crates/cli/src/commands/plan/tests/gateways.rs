@@ -221,7 +221,7 @@ fn a_forbidden_list_matters_only_if_gateways_are_served() {
     in_world(options(), async |world| {
         let unrelated = route("other", "proxy");
         let found = ask_as(denying_gateways(world), world, Ask::apply(&unrelated)).await.unwrap();
-        assert!(found.is_at_rest() && found.notes[0].starts_with("skipped"), "{found:?}");
+        assert!(found.is_at_rest() && found.notes[0].contains("is left out, because"), "{found:?}");
         serve_both(world, "").await;
         assert!(ask_as(denying_gateways(world), world, Ask::apply(&unrelated)).await.unwrap().is_blocked());
         let found = ask_as(denying_gateways(world), world, Ask::apply(SHOP)).await.unwrap();

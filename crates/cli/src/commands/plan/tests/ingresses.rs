@@ -347,7 +347,7 @@ fn an_ingress_of_another_class_is_passed_over() {
         shows(
             &findings,
             &expect![[r#"
-                Note: kflare does not publish Ingress default/app: it gets no rules, and any that kflare created are removed.
+                Note: kflare does not publish Ingress default/app, because IngressClass nginx was not found; if it is for kflare, add its manifest.
                 No changes.
                 kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 3 reads.
             "#]],

@@ -81,12 +81,12 @@ async fn plan_as_job(world: &World, flags: &str, manifests: &str) -> (ExitCode, 
     (exit_code(&findings), text::render(&findings, Style::default()))
 }
 
-fn stream(objects: &[Value]) -> String {
+pub(super) fn stream(objects: &[Value]) -> String {
     Vec::from_iter(objects.iter().map(Value::to_string)).join("\n---\n")
 }
 
 /// Returns the samples of all kinds, without the account that the world has.
-fn samples() -> Vec<Value> {
+pub(super) fn samples() -> Vec<Value> {
     let from_secret = |key: &str| format!("contentFrom: {{secretKeyRef: {{name: values, key: {key}}}}}");
     let more = MORE_SECRETS.to_owned()
         + &record("home", &format!("type: A, {}", from_secret("address")))

@@ -161,15 +161,8 @@ fn manifests_that_name_no_namespace_get_the_one_that_is_asked_for() {
         assert_eq!(members(None, ZONE).await.unwrap(), ["Zone default/example-com"]);
         assert_eq!(members(Some("app"), ZONE).await.unwrap(), ["Zone app/example-com"]);
         let elsewhere = ZONE.replace("{name: example-com}", "{name: example-com, namespace: default}");
-        let error = members(Some("app"), &elsewhere).await.unwrap_err().to_string();
-        assert!(
-            error.starts_with(
-                "a.yaml: document 1 (line 3): Zone default/example-com: metadata.namespace does not"
-            ),
-            "{error}"
-        );
-        let missing = members(Some("nope"), ZONE).await.unwrap_err().to_string();
-        assert!(missing.contains("namespace nope does not exist"), "{missing}");
+        assert_eq!(members(Some("app"), &elsewhere).await.unwrap(), ["Zone default/example-com"]);
+        assert_eq!(members(Some("new"), ZONE).await.unwrap(), ["Zone new/example-com"]);
     });
 }
 

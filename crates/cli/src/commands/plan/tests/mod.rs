@@ -16,6 +16,7 @@ mod exported;
 mod gate;
 pub(crate) mod gateways;
 mod generated_secrets;
+mod gitops;
 mod hostile;
 mod ingresses;
 pub(crate) mod job;

@@ -42,7 +42,7 @@ spec: {}
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
-metadata: {name: a, namespace: nowhere}
+metadata: {name: a, namespace: Nowhere}
 spec: {name: example.org, accountRef: {name: main}}
 ";
         let error = ask(world, Ask::apply(manifests)).await.unwrap_err();
@@ -51,7 +51,7 @@ spec: {name: example.org, accountRef: {name: main}}
             a.yaml: document 2 (line 18): DNSRecord default/mail: spec.type: Unsupported value: "AX": supported values: "A", "AAAA", "CAA", "CERT", "CNAME", "DNSKEY", "DS", "HTTPS", "LOC", "MX", "NAPTR", "NS", "OPENPGPKEY", "PTR", "SMIMEA", "SRV", "SSHFP", "SVCB", "TLSA", "TXT", "URI"
             a.yaml: document 3 (line 23): unknown kind DnsRecord in kflare.dev/v1alpha1; did you mean DNSRecord?
             a.yaml: document 4 (line 28): Zone requires apiVersion kflare.dev/v1alpha1, not kflare.dev/v1beta1
-            a.yaml: document 5 (line 34): Zone nowhere/a: namespace nowhere does not exist: create it with `kubectl create namespace nowhere`, or add its manifest"#]].assert_eq(&error.to_string());
+            a.yaml: document 5 (line 34): Zone Nowhere/a: metadata.namespace is invalid: a namespace name must have at most 63 characters from a-z, 0-9 and -, and must start and end with a letter or digit, for example kflare-system"#]].assert_eq(&error.to_string());
         let tokenless =
             manifest::parse("a.yaml", &account().replace("kind: Secret", "kind: ConfigMap")).unwrap();
         let question = PlanRequest {
@@ -137,7 +137,7 @@ fn an_ingress_is_refused_as_by_the_cluster_and_for_nothing_else() {
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: app, namespace: apps, finalizers: [example.net/held]}
-spec: {ingressClassName: other, defaultBackend: {service: {name: web, port: {number: 80}}}}
+spec: {ingressClassName: cloudflare-tunnel, defaultBackend: {service: {name: web, port: {number: 80}}}}
 ";
     in_world(Options::default(), async |world| {
         apply(
@@ -145,8 +145,7 @@ spec: {ingressClassName: other, defaultBackend: {service: {name: web, port: {num
             &format!("{{apiVersion: v1, kind: Namespace, metadata: {{name: apps}}}}\n---\n{INGRESS}"),
         );
         // Only one that exists can name its class in both ways.
-        let both =
-            serde_json::json!({ "metadata": { "annotations": { "kubernetes.io/ingress.class": "other" } } });
+        let both = serde_json::json!({ "metadata": { "annotations": { "kubernetes.io/ingress.class": "cloudflare-tunnel" } } });
         world.kubernetes.patch("Ingress", Some("apps"), "app", both).unwrap();
         ask(world, Ask::apply(INGRESS)).await.unwrap();
         world.kubernetes.delete("Namespace", None, "apps").unwrap();

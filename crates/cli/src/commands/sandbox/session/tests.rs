@@ -8,6 +8,7 @@ use super::setup::apply;
 use super::*;
 use crate::commands::sandbox::summary::{self, Summary};
 use crate::commands::sandbox::{inventory, registration};
+use crate::manifest::encrypted::tests::encrypted;
 use crate::output::table::TableStyle;
 
 fn world() -> World {
@@ -301,4 +302,56 @@ fn what_is_not_ready_is_listed_with_its_reason() {
         "1 of 1 objects are not Ready:\nDNSRecord app/www: Ready=False ZoneNotFound: Zone app/org does not exist: \
          create it, or correct spec.zoneRef, which takes deleting this resource and applying it again"
     );
+}
+
+#[test]
+fn the_samples_become_ready_with_encrypted_secrets() {
+    let mut text = String::new();
+    for Manifest { object, .. } in manifest::samples().unwrap() {
+        let is_secret = object["kind"] == "Secret";
+        text += &format!("---\n{}\n", if is_secret { encrypted(object, &["/stringData"]) } else { object });
+    }
+    let unready = simulate(async {
+        let mut world = World::new(options(1)).unwrap();
+        let mut manifests = manifest::parse("own.yaml", &text).unwrap();
+        let notes = setup::load(&world, &mut manifests, (Plan::Free, true), &Progress::default()).unwrap();
+        assert!(notes.iter().any(|note| note.ends_with("the sandbox makes up its values")), "{notes:?}");
+        assert!(!json!(world.kubernetes.list("Secret")).to_string().contains("AES256"));
+        world.start();
+        world.settle().await;
+        let has_input = |row: &Row| kinds::kind(row.kind).is_some_and(|kind| !kind.inputs.is_empty());
+        Vec::from_iter(row::all(&world).into_iter().filter(|row| has_input(row) && !row.is_ready()))
+    });
+    assert_eq!(unready.unwrap(), []);
+}
+
+#[test]
+fn only_what_kflare_needs_stops_the_sandbox_and_a_route_that_is_left_out_is_named() {
+    let load = |text: &str| {
+        let mut manifests = manifest::parse("own.yaml", text).unwrap();
+        let loaded = simulate(async {
+            let world = World::new(options(1)).unwrap();
+            setup::load(&world, &mut manifests, (Plan::Free, true), &Progress::default())
+        });
+        loaded.unwrap().map(|notes| notes.join("\n")).map_err(|error| error.to_string())
+    };
+    let route = "{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: app}, \
+                 spec: {parentRefs: [{name: web, namespace: edge}], hostnames: [app.example.com]}}";
+    let secret =
+        json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": "a" }, "data": { "a": "%" } });
+    for (text, says) in [
+        (route.to_owned(), "HTTPRoute app is left out, because Gateway edge/web was not found; if kflare"),
+        (secret.to_string(), "skipped an invalid object that kflare does not need"),
+        (
+            encrypted(secret, &["/data"]).to_string(),
+            "did not read 1 object that SOPS has encrypted: Secret a",
+        ),
+    ] {
+        let notes = load(&text).unwrap();
+        assert!(notes.contains(says), "{notes}");
+    }
+    let record = manifest::parse("", OWN).unwrap().pop().unwrap().object;
+    let error = load(&encrypted(record, &["/spec/content"]).to_string()).unwrap_err();
+    assert!(error.contains("DNSRecord app/www is left out, because SOPS has encrypted it"), "{error}");
+    assert!(load(&OWN.replace("stringData", "data")).unwrap_err().contains("is not base64"));
 }
