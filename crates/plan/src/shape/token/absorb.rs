@@ -113,6 +113,8 @@ fn revoked(member: &mut Member, id: &str) {
         // It is known to be gone, so it need not be read by its ID.
         member.recorded = Observed::Absent(Timestamp::UNIX_EPOCH);
         member.live = Observed::Unread;
+    } else if member.live.seen().is_some_and(|token| token["id"] == id) {
+        member.live = Observed::Unread;
     }
 }
 

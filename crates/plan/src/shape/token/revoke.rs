@@ -19,7 +19,7 @@ use crate::model::{
     Context, CreateIntent, DeleteTask, Hold, Member, Observed, Planned, Proof, Snapshot, Step, Write, access,
     context, listed, policy, reading_context,
 };
-use crate::ownership::{await_create, release};
+use crate::ownership::{await_create, issued_secret, release};
 use crate::registry::{Expiry, Query, RegistryRequest, Situation};
 
 /// Plans the revocation of the tokens that are not needed or not allowed. The token with the ID `current` is spared the
@@ -82,7 +82,8 @@ fn lacks_grant(member: &Member, right: &Right, expiry: Option<Timestamp>, now: T
 fn may_be_in_use(snapshot: &Snapshot, member: &Member, token: &Value, now: Timestamp) -> bool {
     let id = text(token, "id");
     if snapshot.memory.unstored.get(&member.id()).is_some_and(|new| new.id == id) {
-        return true;
+        // Another resource may have got the Secret since the create.
+        return issued_secret::is_free(member).is_ok();
     }
     let mut serial_in_secret = None;
     if let Some(secret::Stored { receipt, .. }) = secret::stored(member) {
