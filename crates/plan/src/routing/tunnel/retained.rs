@@ -178,9 +178,36 @@ pub(crate) fn kept(
             ));
         }
     }
-    held.iter().for_each(|one| close(&mut kept.rules, one, live));
+    for route in held {
+        close(&mut kept.rules, route, live);
+        protect_early(&mut kept.rules, route, &rules, cluster_domain);
+    }
     keep_spellings(&mut kept.rules, &rules, all);
     kept
+}
+
+/// Gives a new route its protected rules before it has its finalizer, on the hosts that its namespace serves already. Those paths
+/// would otherwise be closed until then.
+fn protect_early(kept: &mut Vec<Candidate>, new: &Exposed, live: &[LiveRule<'_>], cluster_domain: &str) {
+    if new.standing != RouteState::Held(HoldReason::MissingFinalizer) || new.route.is_canary {
+        return;
+    }
+    let is_own = |service: &str| namespace_of(service, cluster_domain) == Some(&new.route.key.namespace);
+    for path in new.named().iter().filter(|path| path.is_protected && is_own(&path.service)) {
+        let Some(host) = path.host.as_deref() else { continue };
+        if !live.iter().any(|rule| rule.host == Some(host) && is_own(rule.service)) {
+            continue;
+        }
+        let rule = Candidate::of(new, path);
+        let mut json = json!({ "hostname": host, "service": rule.service, "originRequest": rule.origin });
+        if let Some(expression) = &rule.expression {
+            json["path"] = json!(expression);
+        }
+        kept.retain(|other| {
+            (&other.route, &other.host, &other.expression) != (&rule.route, &rule.host, &rule.expression)
+        });
+        kept.push(Candidate { kept: Some(json), ..rule });
+    }
 }
 
 /// Keeps the rules for the other spellings of protected paths on each host that keeps a public rule, which would get those requests.
