@@ -44,6 +44,8 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
 pub(crate) fn of_warnings(member: &Member) -> Remark {
     if waits_for(member).as_deref() == Some(names::ZONE_IS_PAUSED) {
         Remark::ZonePaused
+    } else if waits_for(member).as_deref() == Some(kinds::hooks::worker_custom_domain::IS_DISABLED) {
+        Remark::DomainDisabled
     } else if registration::is_unwritable(member) {
         Remark::RegistryUnwritable
     } else {

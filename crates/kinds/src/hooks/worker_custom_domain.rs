@@ -9,6 +9,9 @@ use crate::generated::worker_custom_domain::KIND;
 use crate::json::{self, text};
 use crate::table::{Hooks, Parents, SpecError};
 
+/// What a domain waits for that somebody has taken offline.
+pub const IS_DISABLED: &str = "the hostname is disabled in Cloudflare, so its requests do not reach the Worker; enable it in the Worker's settings in the dashboard";
+
 /// The hooks for WorkerCustomDomain.
 pub static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
@@ -32,7 +35,7 @@ fn waits_for(domain: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
     if domain["enabled"] != false {
         return None;
     }
-    Some("the hostname is disabled in Cloudflare, so its requests do not reach the Worker; enable it in the Worker's settings in the dashboard".to_owned())
+    Some(IS_DISABLED.to_owned())
 }
 
 /// Returns the normalized hostname in a field of the spec, unless it is outside the zone of `zoneRef`.

@@ -136,6 +136,9 @@ pub struct Finding {
     /// The hosts that have no record or no rule yet. They are down, whatever `impact` says of the others.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unserved: Vec<String>,
+    /// The hosts that another cluster serves through the tunnel for which this one waits. The wait does not take them down.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub elsewhere: Vec<String>,
     /// The start of the paths that it is about, unless it is about all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
@@ -188,6 +191,7 @@ impl Finding {
             impact,
             entry: None,
             unserved: Vec::new(),
+            elsewhere: Vec::new(),
             path: None,
             tunnel: None,
             is_of_host_check: false,
@@ -221,6 +225,7 @@ impl Finding {
     pub fn to_annotation(&self) -> String {
         let mut stored = self.clone();
         stored.unserved.truncate(FINDING_HOSTS_MAX);
+        stored.elsewhere.truncate(FINDING_HOSTS_MAX);
         if let Scope::Hosts(hosts) = &mut stored.scope {
             hosts.truncate(FINDING_HOSTS_MAX);
         }
@@ -241,6 +246,8 @@ pub enum Remark {
     Advice,
     /// It is Ready, but its zone is paused in Cloudflare.
     ZonePaused,
+    /// It is Ready, but its hostname is disabled in Cloudflare.
+    DomainDisabled,
     /// It waits for Cloudflare's rate limit, whether it is Ready or not.
     RateLimited,
     /// A different object is in the way of its own, such as an address record of a CNAME.
@@ -260,9 +267,10 @@ pub enum Remark {
 }
 
 impl Remark {
-    const ALL: [Self; 10] = [
+    const ALL: [Self; 11] = [
         Self::Advice,
         Self::ZonePaused,
+        Self::DomainDisabled,
         Self::RateLimited,
         Self::Collision,
         Self::RegistryUnwritable,
@@ -279,6 +287,7 @@ impl Remark {
         match self {
             Self::Advice => "Advice",
             Self::ZonePaused => "ZonePaused",
+            Self::DomainDisabled => "DomainDisabled",
             Self::RateLimited => "RateLimited",
             Self::Collision => "Collision",
             Self::RegistryUnwritable => "RegistryUnwritable",

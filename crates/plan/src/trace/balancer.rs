@@ -11,16 +11,35 @@ fn link(balancer: &Balancer, health: Health) -> Link {
     Link { name: balancer.id.key.to_string(), ..Step::Balancer.link_of(&balancer.id, health) }
 }
 
-/// Returns the link of a load balancer that leaves the host to its records, if it has any.
-pub(super) fn idle(balancer: &Balancer, has_record: bool) -> Link {
+/// Returns the link of a load balancer that leaves the host to its records, if it has any. `all` are those of the host.
+pub(super) fn idle(facts: &Facts, balancer: &Balancer, all: &[Balancer], has_record: bool) -> Link {
     let mut health = balancer.health.clone();
     if health.state == State::Ok {
         health = State::Warning.because("it is disabled");
     }
     if has_record {
         health = State::Warning.because(format!("the DNS records answer instead: {}", health.message));
+    } else if balancer.is_outdated
+        && balancer.enabled != Some(false)
+        && !facts.deleted.contains(&balancer.id)
+        && let Some(holder) = all.iter().find(|other| !other.is_outdated)
+    {
+        let why =
+            format!("{} has the host, and is disabled; enable that one, or delete one of the two", holder.id);
+        health = Health::down(Reason::HostnameConflict, why);
     }
     link(balancer, health)
+}
+
+/// Adds the next pool of a load balancer's list, or its fallback pool, unless it is there already.
+pub(super) fn add_pool(pools: &mut Vec<Pool>, pool: Pool, is_fallback: bool) {
+    let takes_requests = pool.takes_requests || is_fallback && pool.may_serve;
+    let pool = Pool { takes_requests, is_fallback, ..pool };
+    match pools.iter_mut().find(|known| (&known.id, &known.link.name) == (&pool.id, &pool.link.name)) {
+        Some(known) if takes_requests && !known.takes_requests => *known = pool,
+        Some(_) => {}
+        None => pools.push(pool),
+    }
 }
 
 /// Returns the positions of the pools that get requests.

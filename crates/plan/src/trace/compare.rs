@@ -40,12 +40,15 @@ pub struct Comparison {
 pub fn compare(facts: &Facts, live: &Live, name: &str) -> Comparison {
     let ((follower, declared), (_, actual)) =
         (Follower::start(facts, None, name), Follower::start(facts, Some(live), name));
-    let by_start = BTreeMap::from_iter(declared.paths.iter().rev().map(|trace| (&trace.start, trace)));
+    // An exact path and a prefix can have the same start, and treat their requests differently.
+    let by_start = declared.paths.iter().rev().map(|trace| ((&trace.start, trace.is_exact), trace));
+    let by_start = BTreeMap::from_iter(by_start);
     let paths = Vec::from_iter(actual.paths.iter().filter(|trace| !trace.start.is_empty()));
     let mut starts: BTreeMap<Difference, BTreeSet<&str>> = BTreeMap::new();
     for trace in &paths {
         let added;
-        let said = match by_start.get(&trace.start) {
+        let same = by_start.get(&(&trace.start, trace.is_exact));
+        let said = match same.or(by_start.get(&(&trace.start, !trace.is_exact))) {
             Some(said) => Some(*said),
             None => {
                 added = follower.at(&trace.start);

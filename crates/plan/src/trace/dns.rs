@@ -59,7 +59,9 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
         way.is_proxied = None;
     }
     let idle = named.balancers.iter().filter(|balancer| !balancer.is_serving);
-    way.links.extend(idle.map(|balancer| balancer::idle(balancer, with_record.is_some())));
+    way.links.extend(
+        idle.map(|balancer| balancer::idle(facts, balancer, &named.balancers, with_record.is_some())),
+    );
     way.links.insert(0, Link { health: zone.health.clone().or_worse(certificate), ..zone });
     way.sync = reported.at(Step::Tunnel);
     // Behind a load balancer, neither the record nor the cluster that holds it decides where requests go.
@@ -107,6 +109,15 @@ fn add_clusters(way: &mut Way, reported: &Reported<'_>) {
             through.instead = is_elsewhere.then_some(Instead::Cluster);
         }
     }
+    if reported.is_served_by_other_connector() {
+        way.links.push(
+            Step::Cluster
+                .link("another cluster", State::Ok.because("it serves the host through this tunnel")),
+        );
+        for through in &mut way.tunnels {
+            through.instead = Some(Instead::Connector);
+        }
+    }
     if let Some(waiting) = reported.warnings.iter().find(|warning| warning.reason == Reason::Standby) {
         way.links.push(Step::Cluster.link("standby", State::Warning.because(&waiting.message)));
     }
@@ -150,6 +161,9 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
     let mut way = Way::default();
     if !records.is_empty() {
         way = of_records(facts, host, named, &records);
+        // A record that is being deleted asks for nothing, but one that waits for its place does.
+        let staying = records.iter().chain(&beside).find(|record| !facts.deleted.contains(&record.id));
+        way.asked_by = staying.or(records.first()).map(|record| record.id.clone());
     } else if let Some(route) = route {
         let unconfirmed = "no recent Event confirms it; `kflare check` asks Cloudflare";
         let is_confirmed = reported.is_synced || facts.checked.confirms(Step::DNS, host) == Some(true);
@@ -218,7 +232,6 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
     let contents = Vec::from_iter(records.iter().map(|record| record.content.as_str()));
     way.origin = Some(Step::Origin.link(contents.join(", "), origin));
     way.is_unconfirmed = records.iter().all(|record| record.standing == Standing::Waiting);
-    way.asked_by = records.first().map(|record| record.id.clone());
     way
 }
 

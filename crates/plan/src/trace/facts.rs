@@ -249,8 +249,8 @@ pub(super) struct Balancer {
     /// Whether it may differ in Cloudflare from the rest of these facts.
     pub(super) is_outdated: bool,
     pub(super) is_serving: bool,
-    /// Whether its spec leaves it to the dashboard to enable or disable it.
-    pub(super) keeps_enabled: bool,
+    /// What its spec asks for, unless that leaves it to the dashboard.
+    pub(super) enabled: Option<bool>,
     pub(super) is_proxied: Option<bool>,
     /// Whether the first healthy pool gets all requests.
     pub(super) takes_first: bool,
@@ -266,6 +266,8 @@ pub(super) struct Pool {
     pub(super) is_outdated: bool,
     /// False only if it is known to be drained or unhealthy.
     pub(super) takes_requests: bool,
+    /// Whether it may serve as the fallback pool, which gets requests whatever its health.
+    pub(super) may_serve: bool,
     /// Whether it gets requests only while no other pool does.
     pub(super) is_fallback: bool,
     /// Its origins that are tunnels of this cluster, each with the Host header that it sets.

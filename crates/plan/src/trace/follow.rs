@@ -75,6 +75,11 @@ impl<'f> Follower<'f> {
         self.verdict(followed, Some(url))
     }
 
+    fn is_unpublished(&self) -> bool {
+        let covering = || self.facts.covering(self.name).map(|(_, named)| named);
+        covering().all(|named| !named.is_listed) && covering().any(|named| !named.unserved.is_empty())
+    }
+
     fn verdict(&self, followed: Vec<Followed>, url: Option<&str>) -> Host {
         let (none, public) = (|| Causes::new(self.name), self.public.as_ref());
         let mut problems = Problems { down: none(), open: none(), standbys: none(), advice: none() };
@@ -100,6 +105,7 @@ impl<'f> Follower<'f> {
             standbys: problems.standbys.into_vec(),
             advice: problems.advice.into_vec(),
             is_standby: public.is_some_and(|public| public.is_standby),
+            is_unpublished: self.is_unpublished(),
             is_up: has_working_path && !is_unconfirmed,
         }
     }

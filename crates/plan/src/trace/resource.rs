@@ -146,8 +146,8 @@ impl WrittenRule {
 pub(super) struct Balancer {
     pub(super) host: String,
     pub(super) is_serving: bool,
-    /// Whether its spec leaves it to the dashboard to enable or disable it.
-    pub(super) keeps_enabled: bool,
+    /// What its spec asks for, unless that leaves it to the dashboard.
+    pub(super) enabled: Option<bool>,
     pub(super) is_proxied: Option<bool>,
     /// Whether the first healthy pool gets all requests.
     pub(super) takes_first: bool,
@@ -160,6 +160,8 @@ pub(super) struct Pool {
     pub(super) id: Option<String>,
     pub(super) is_drained: bool,
     pub(super) is_healthy: Option<bool>,
+    /// Whether one of its origins may be healthy although the pool is not, because that needs several.
+    pub(super) may_have_healthy_origin: bool,
     pub(super) has_monitor: bool,
     /// Those that get requests, each with the Host header that it sets.
     pub(super) origins: Vec<(PoolOrigin, Option<String>)>,
@@ -195,7 +197,10 @@ pub(super) struct Attachment {
     /// Set unless it is a Pages domain, which also is the only one whose record Cloudflare does not create.
     pub(super) zone: Option<Key>,
     pub(super) is_attached: bool,
+    /// Whether its spec takes it offline.
     pub(super) is_disabled: bool,
+    /// Whether somebody has done so in Cloudflare.
+    pub(super) is_offline: bool,
 }
 
 /// The Worker, project or bucket behind a custom domain or a Worker route.
@@ -395,7 +400,7 @@ fn balancer(resource: &Resource) -> Balancer {
     Balancer {
         host: canonical(as_text(&spec["name"])),
         is_serving: resource.status["cloudflareMetadata"]["enabled"] == true,
-        keeps_enabled: spec["enabled"].is_null(),
+        enabled: spec["enabled"].as_bool(),
         is_proxied: Some(spec["proxied"] != false),
         takes_first: spec["steeringPolicy"].as_str().is_none_or(|policy| policy == "off"),
         pools: as_items(&spec["defaultPools"]).iter().map(pool).collect(),
@@ -418,6 +423,7 @@ fn pool(resource: &Resource, id: Option<String>) -> Pool {
         id,
         is_drained: resource.status["cloudflareMetadata"]["enabled"] == false,
         is_healthy: resource.status["healthy"].as_bool(),
+        may_have_healthy_origin: resource.spec["minimumOrigins"].as_u64().is_some_and(|needed| needed > 1),
         has_monitor: resource.spec.get("monitorRef").is_some(),
         origins: as_items(&resource.spec["origins"]).iter().filter(gets_requests).map(read).collect(),
     }
@@ -458,5 +464,6 @@ fn attachment(kind: &Kind, resource: &Resource, host: String) -> Attachment {
         zone: target(kind, resource, zone_kind()),
         is_attached: kind.shown_id(resource).is_some(),
         is_disabled: (kind.hooks.tenancy.withdraws)(&resource.spec),
+        is_offline: finding::has_remark(resource, Remark::DomainDisabled),
     }
 }

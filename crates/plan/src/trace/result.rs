@@ -298,6 +298,9 @@ pub struct Host {
     /// Whether another cluster or pool gets the requests, so that this cluster's faults reach no visitor.
     #[serde(skip)]
     pub is_standby: bool,
+    /// Whether only the routes of other controllers name it, so that kflare brings no visitor there.
+    #[serde(skip)]
+    pub is_unpublished: bool,
     /// Whether a request is known to reach its backend, or to leave for one.
     #[serde(skip)]
     pub is_up: bool,

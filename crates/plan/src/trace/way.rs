@@ -53,16 +53,22 @@ pub(super) struct Through {
 }
 
 /// What gets the requests in place of a tunnel.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Instead {
     Cluster,
+    /// Another cluster's cloudflared for the same tunnel.
+    Connector,
     Pool,
 }
 
 impl Instead {
     /// A fault on a way that no request takes is only a warning.
     pub(super) fn excuse(self, health: Health) -> Health {
-        health.at_most_warning(match self {
+        let is_of_tunnel =
+            matches!(health.outage, Some(Reason::TunnelDown | Reason::TunnelNotFound | Reason::RuleChanged));
+        health.clone().at_most_warning(match self {
+            Self::Connector if is_of_tunnel => return health,
+            Self::Connector => "another cluster serves the host: ",
             Self::Cluster => "this standby is not ready, but another cluster serves the host: ",
             Self::Pool => "another pool serves instead: ",
         })
@@ -126,6 +132,11 @@ impl<'f> Reported<'f> {
 
     pub(super) fn with(&self, reason: Reason) -> Option<Health> {
         self.worst(|warning| warning.reason == reason)
+    }
+
+    /// Whether another cluster serves the host through the tunnel for which the route waits.
+    pub(super) fn is_served_by_other_connector(&self) -> bool {
+        self.warnings.iter().any(|warning| warning.finding.elsewhere.iter().any(|host| host == self.host))
     }
 
     /// Judges the failure to read or write the records of the host's zone.

@@ -82,6 +82,9 @@ impl Notice {
                 Finding { step: Step::DNS, ..usual(Scope::Zone(zone.clone())) }
             }
             Self::TunnelDeleted(_) => Finding { impact: Impact::Error, ..usual(Scope::All) },
+            Self::TunnelInUse { served, .. } => {
+                Finding { elsewhere: served.iter().cloned().collect(), ..usual(Scope::All) }
+            }
             Self::NoTunnel(..) => Finding { awaits_reference: true, ..usual(Scope::All) },
             Self::AccountFrozen { zone: None }
             | Self::Misplaced(_)
@@ -89,7 +92,6 @@ impl Notice {
             | Self::LookupFailed(_)
             | Self::DefaultConflict { .. }
             | Self::ForeignRules(_)
-            | Self::TunnelInUse { .. }
             | Self::TunnelOfOwner { .. }
             | Self::Kept(_)
             | Self::RulesOverwritten

@@ -3,6 +3,9 @@
 //! The Event reasons include those of STRRL's ingress controller. Notices are plain comparable values, so the caller
 //! can skip those that it has already published.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Reason, names};
 
@@ -204,6 +207,8 @@ pub enum Notice {
         hosts: String,
         /// How to forget the cluster that the registry lists for the tunnel, if it lists one.
         forget: Option<String>,
+        /// The hosts that routes here name, and that the tunnel serves already.
+        served: Arc<BTreeSet<String>>,
     },
     /// A cluster of another owner holds the tunnel.
     #[error(

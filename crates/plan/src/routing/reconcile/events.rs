@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use cf_api::sanitize::one_line;
 use kinds::resource::Meta;
@@ -32,6 +33,10 @@ impl Status {
         let mut notices = std::mem::take(&mut self.notices);
         let mut texts = BTreeSet::from_iter(notices.iter().map(Notice::to_string));
         notices.extend(cx.index.access_notices(key).filter(|it| texts.insert(it.to_string())).cloned());
+        let own = Vec::from_iter(
+            view.exposed.iter().map(|one| &*one.exposed).filter(|entry| entry.route.key == *key),
+        );
+        keep_own_hosts(&mut notices, &own);
         if let Some(predicted) = &mut cx.index.memory_mut().predicted {
             predicted.notices.insert(key.clone(), notices);
             return;
@@ -40,9 +45,6 @@ impl Status {
         let is_newly_published = view.exposed.iter().any(|routed| routed.exposed.is_published)
             && cx.index.has_class_changed_since_start();
         let is_unchanged = cx.index.is_unchanged_since_start(key) && !is_newly_published;
-        let own = Vec::from_iter(
-            view.exposed.iter().map(|one| &*one.exposed).filter(|entry| entry.route.key == *key),
-        );
         own.iter()
             .flat_map(|entry| entry.named_hosts())
             .for_each(|host| cx.index.memory_mut().remember_host(host));
@@ -98,6 +100,16 @@ impl Status {
         drop(standing);
         (reported.notices, reported.settled) = (current, self.settled);
         cx.effects.events.extend(events.into_iter().map(|event| (regarding(object), event)));
+    }
+}
+
+/// Takes the hosts of other routes out of a notice that all routes of a tunnel get.
+fn keep_own_hosts(notices: &mut [Notice], own: &[&Exposed]) {
+    for notice in notices {
+        if let Notice::TunnelInUse { served, .. } = notice {
+            let hosts = own.iter().flat_map(|entry| entry.named_hosts());
+            *served = Arc::new(hosts.filter(|host| served.contains(*host)).map(str::to_owned).collect());
+        }
     }
 }
 

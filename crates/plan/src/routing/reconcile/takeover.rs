@@ -7,6 +7,7 @@
 //! serve them: its routes name all of them, or name one while no cloudflared is connected, as after the loss of a cluster.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use cf_api::budget::Class;
 use kinds::Key;
@@ -109,8 +110,9 @@ pub(super) fn owned(
     missing.extend(default_backend.map(|service| format!("* -> {service}")));
     let forget = if let Users::Other(forget) = users { Some(forget) } else { None };
     if names_none || !missing.is_empty() && is_connected(source, id, seen)? {
+        let served = Arc::new(hosts.into_iter().filter(|host| named.contains(host.as_str())).collect());
         let hosts = abridged(missing.into_iter(), NAMES_SHOWN, ", ");
-        cx.index.refuse_tunnel(source, Notice::TunnelInUse { hosts, forget }, view.at, cx.wakes);
+        cx.index.refuse_tunnel(source, Notice::TunnelInUse { hosts, forget, served }, view.at, cx.wakes);
         return end(NextCheck::Wait);
     }
     let refusal = Notice::ForeignRules(summary(&foreign));

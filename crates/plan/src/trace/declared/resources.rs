@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use kinds::Key;
 use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{in_zone, is_below};
+use kinds::hooks::worker_custom_domain::IS_DISABLED;
 use kinds::names::routing::{GROUP_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND, TUNNEL_KIND};
+use kinds::{Key, Reason};
 
 use super::directory::Resources;
 use super::owners::is_held_by_others;
@@ -16,6 +17,7 @@ use crate::routing::index::TunnelSource;
 use crate::routing::model::PathKind;
 use crate::routing::source::{DeclaredPath, Port};
 use crate::trace::access_rules::Reference;
+use crate::trace::balancer::add_pool;
 use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push,
 };
@@ -255,17 +257,14 @@ fn balancer(
     let mut pools: Vec<facts::Pool> = Vec::new();
     let listed = balancer.pools.iter().map(|reference| (reference, false));
     for (reference, is_fallback) in listed.chain([(&balancer.fallback, true)]) {
-        let next = facts::Pool { is_fallback, ..pool(facts, all, reference) };
-        if pools.iter().all(|known| known.link.name != next.link.name) {
-            pools.push(next);
-        }
+        add_pool(&mut pools, pool(facts, all, reference), is_fallback);
     }
     facts::Balancer {
         id: resource.id.clone(),
         health: all.health(resource),
         is_outdated: !resource.is_in_sync(),
         is_serving: balancer.is_serving,
-        keeps_enabled: balancer.keeps_enabled,
+        enabled: balancer.enabled,
         is_proxied: balancer.is_proxied,
         takes_first: balancer.takes_first,
         pools,
@@ -307,6 +306,7 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
         id: None,
         is_outdated: false,
         takes_requests: true,
+        may_serve: true,
         is_fallback: false,
         tunnels: Vec::new(),
         addresses: Vec::new(),
@@ -335,6 +335,7 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
         id: pool.id.clone(),
         is_outdated: !resource.is_in_sync(),
         takes_requests: !pool.is_drained && pool.is_healthy != Some(false),
+        may_serve: !pool.is_drained && pool.may_have_healthy_origin,
         ..unknown(Link { name: resource.id.key.to_string(), ..link })
     };
     for (origin, host) in &pool.origins {
@@ -428,7 +429,8 @@ fn add_attachment(
         push(&mut pattern_mut(facts, &attachment.host).workers, route);
     } else {
         let disabled = attachment.is_disabled.then(|| State::Warning.because("its spec disables it"));
-        let link = Step::Origin.link_of(&resource.id, health.or_worse(disabled));
+        let offline = attachment.is_offline.then(|| Health::down(Reason::HostNotServed, IS_DISABLED));
+        let link = Step::Origin.link_of(&resource.id, health.or_worse(disabled).or_worse(offline));
         let resource::Attachment { is_attached, is_disabled, .. } = *attachment;
         let domain = Domain { link, has_record: attachment.zone.is_some(), is_attached, is_disabled };
         push(&mut facts.host_mut(&attachment.host).domains, domain);

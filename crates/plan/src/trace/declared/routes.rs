@@ -350,7 +350,11 @@ fn hold(route: &Route, exposed: &Exposed, unread: Option<Health>) -> Option<Heal
     // Of the routes that kflare gives an address, one without has never been served.
     let is_new = has_address(exposed.route.key.kind) && !route.was_served;
     let unreconciled = || {
-        let blocking = |warning: &&Warning| is_unwritten(warning.reason) || warning.reason == Reason::Standby;
+        let blocking = |warning: &&Warning| {
+            is_unwritten(warning.reason)
+                || warning.reason == Reason::Standby
+                || !warning.finding.elsewhere.is_empty()
+        };
         match route.reports.all().iter().find(blocking) {
             Some(failure) => failure.health("", route.was_served),
             None => Health::down(Reason::NotReconciled, NOT_RECONCILED),

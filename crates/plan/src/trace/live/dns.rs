@@ -212,7 +212,7 @@ impl Corrector<'_> {
         let mut actual = self.live.balancers.get(&zone.id).into_iter().flatten();
         let mut own = self.facts.hosts.get(self.host).into_iter().flat_map(|named| &named.balancers);
         if actual.any(|balancer| balancer.host == self.host)
-            && own.any(|balancer| balancer.keeps_enabled)
+            && own.any(|balancer| balancer.enabled.is_none())
             && let Some(link) = self.result.way.links.iter_mut().find(|link| link.step == Step::Balancer)
         {
             let why = "it is disabled in Cloudflare, and the host has no record; enable it there, or set spec.enabled";
@@ -268,7 +268,10 @@ impl Corrector<'_> {
                 link.health = link.health.clone().at_most_warning("");
             }
         }
-        way.tunnels = vec![Through::only(source.clone())];
+        // A record does not show whose cloudflared runs a tunnel.
+        let instead =
+            expected.and_then(|through| through.instead).filter(|other| *other == Instead::Connector);
+        way.tunnels = vec![Through { instead, ..Through::only(source.clone()) }];
         if expected.is_some() || declared.tunnels.is_empty() && !declared.is_balanced {
             return;
         }
@@ -300,16 +303,14 @@ impl Corrector<'_> {
         let listed = balancer.pools.iter().map(|reference| (reference, false));
         for (reference, is_fallback) in listed.chain([(&balancer.fallback, true)]) {
             let Some(pool) = reference.id().and_then(|id| self.pool(zone, id, own)) else { return false };
-            if pools.iter().all(|known| known.id != pool.id) {
-                pools.push(facts::Pool { is_fallback, ..pool });
-            }
+            balancer::add_pool(&mut pools, pool, is_fallback);
         }
         let actual = facts::Balancer {
             id: id.clone(),
             health: own.map_or(Health::OK, |own| own.health.clone().at_most_warning("")),
             is_outdated: false,
             is_serving: true,
-            keeps_enabled: false,
+            enabled: Some(true),
             is_proxied: balancer.is_proxied,
             takes_first: balancer.takes_first,
             pools,
@@ -346,6 +347,7 @@ impl Corrector<'_> {
             id: Some(id.to_owned()),
             is_outdated: false,
             takes_requests,
+            may_serve: !pool.is_drained && pool.may_have_healthy_origin,
             is_fallback: false,
             tunnels: tunnels.collect(),
             addresses: Vec::new(),

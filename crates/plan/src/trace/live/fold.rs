@@ -300,7 +300,7 @@ fn balancer(object: &Value) -> Balancer {
     Balancer {
         host: canonical(as_text(&object["name"])),
         is_serving: object["enabled"] != false,
-        keeps_enabled: false,
+        enabled: Some(true),
         is_proxied: Some(object["proxied"] == true),
         takes_first: ["", "off"].contains(&as_text(&object["steering_policy"])),
         pools: as_items(&object["default_pools"]).iter().map(pool).collect(),
@@ -311,7 +311,8 @@ fn balancer(object: &Value) -> Balancer {
 fn pool(object: &Value) -> Pool {
     let is_enabled = |origin: &&Value| origin["enabled"] != false && origin["weight"].as_f64() != Some(0.0);
     let mut origins = Vec::from_iter(as_items(&object["origins"]).iter().filter(is_enabled));
-    if origins.iter().any(|origin| origin["healthy"] != false) {
+    let has_healthy_origin = origins.iter().any(|origin| origin["healthy"] != false);
+    if has_healthy_origin {
         origins.retain(|origin| origin["healthy"] != false);
     }
     let read = |origin: &&Value| {
@@ -323,6 +324,7 @@ fn pool(object: &Value) -> Pool {
         id: object["id"].as_str().map(str::to_owned),
         is_drained: object["enabled"] == false || origins.is_empty(),
         is_healthy: object["healthy"].as_bool(),
+        may_have_healthy_origin: has_healthy_origin && object["minimum_origins"].as_u64() > Some(1),
         has_monitor: object["monitor"].is_string(),
         origins: origins.iter().map(read).collect(),
     }

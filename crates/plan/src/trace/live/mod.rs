@@ -21,7 +21,9 @@ mod site_reads;
 mod sites;
 mod state;
 pub(super) mod tunnel;
+mod wanted;
 
-pub use self::reads::{Credential, LiveRead, Wanted};
+pub use self::reads::LiveRead;
 pub use self::state::Live;
 pub(super) use self::state::{AccessSettings, TunnelStatus, digest};
+pub use self::wanted::{Credential, Wanted};

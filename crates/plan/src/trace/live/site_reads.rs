@@ -4,8 +4,9 @@ use cf_api::request::{Method, Request};
 use kinds::names::routing::WORKERS_DEV;
 use kinds::table::Field;
 
-use super::reads::{LiveRead, Wanted};
+use super::reads::LiveRead;
 use super::state::{Live, SiteNeed, Subject};
+use super::wanted::Wanted;
 use crate::limits::SITE_READS_MAX;
 use crate::model::finding::Step;
 use crate::trace::checked::Unread;
