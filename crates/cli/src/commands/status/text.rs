@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kinds::listing::abridged;
 use plan::model::message::listed;
-use plan::trace::{Health, Host, Link, State, Step, Trace};
+use plan::trace::{Access, Health, Host, Link, State, Step, Trace};
 
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
 use crate::trace::causes::{self, Affected, Cause};
@@ -207,14 +207,13 @@ impl Text {
     }
 
     fn host(&mut self, host: &Host) {
-        for trace in &host.paths {
+        for trace in host.paths.iter().filter(|trace| !is_repetition(trace, &host.paths)) {
             let space = if trace.path.starts_with('/') { "" } else { " " };
-            self.0.heading(&format!(
-                "{}{space}{} ({})",
-                host.name,
-                trace.path,
-                words(trace.access, trace.entry)
-            ));
+            let label = match trace.access {
+                Access::Public if host.is_unpublished => "not published",
+                access => words(access, trace.entry),
+            };
+            self.0.heading(&format!("{}{space}{} ({label})", host.name, trace.path));
             for link in &trace.links {
                 self.line(&format!("{:<10} ", format!("{:?}", link.step)), &link.name, &link.health);
                 if first_broken(trace).is_some_and(|it| std::ptr::eq(it, link)) {
@@ -237,6 +236,14 @@ impl Text {
             self.0.line((Tone::Plain, "    "), "", record.purpose);
         }
     }
+}
+
+/// Whether the path of an application shows nothing but the way of a rule with the same text, such as `/admin (exact)`.
+fn is_repetition(trace: &Trace, all: &[Trace]) -> bool {
+    all.iter().any(|other| {
+        other.path.strip_prefix(&trace.path).is_some_and(|suffix| suffix.starts_with(" ("))
+            && (other.access, other.entry, &other.links) == (trace.access, trace.entry, &trace.links)
+    })
 }
 
 fn first_broken(trace: &Trace) -> Option<&Link> {

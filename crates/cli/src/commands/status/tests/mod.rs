@@ -10,6 +10,7 @@ mod findings;
 mod freeze;
 mod host_check;
 mod host_up;
+mod labels;
 mod marks;
 mod nested_groups;
 mod overview;
