@@ -26,6 +26,11 @@ impl Choice {
         json!({ "name": self.balancer.key, "type": "CNAME", "content": address, "proxied": proxied })
     }
 
+    /// Whether only an unhealthy origin was left to choose.
+    pub(crate) fn is_unhealthy(&self) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin["healthy"] == false)
+    }
+
     /// The Host header that the origin sets in place of the visitor's (docs,
     /// `load-balancing/additional-options/override-http-host-headers`).
     pub(super) fn host_header(&self) -> Option<&str> {

@@ -46,6 +46,7 @@ use tower::Service;
 pub use self::access::Entry;
 pub(crate) use self::access::covers;
 pub(crate) use self::addresses::GivenAddress;
+pub(crate) use self::balancer::Choice;
 pub use self::beside_api::BesideApi;
 pub(crate) use self::controller::{Controller, IngressPath};
 pub(crate) use self::objects::{Copied, Objects};

@@ -50,6 +50,7 @@ excuses! {
     HeldElsewhere: "a deletion waited for what another cluster has, or for a stopped cluster that may be lost",
     Kept: "an object stayed because its Namespace was deleted, and the Lease remembers it",
     FreedTunnel: "a stopped operator had not taken the tunnel that another cluster had just given up",
+    LostPosition: "a stopped operator had not noticed that another cluster had deleted the rule in a position",
     WaitingDeletion: "a resource whose deletion waited updated an object that a peer holds too",
     CannotServe: "an object on its deleter's tunnel was deleted beside a peer that was silent, or whose tunnel was down",
     Retry: "a failing resource was retried while everything else was idle",
@@ -67,7 +68,7 @@ excuses! {
     UnseenMailRecord: "another writer added a mail record between kflare's read and its write",
     // The host check or the edge cannot tell.
     UnreadHosts: "a zone, record or tunnel changed in Cloudflare while the token's Secret was unusable",
-    PausedAccount: "a zone, record or tunnel changed in Cloudflare while a paused account hid that its Secret was unusable",
+    PausedAccount: "a zone, record or tunnel changed in Cloudflare while a paused or deleted account hid that its Secret was unusable",
     OtherLogin: "a standby did not know who may enter, because the cluster that writes the login had other policies for it",
     TwinZone: "the account had two zones of one name, which Cloudflare does not allow",
     UnseenLogin: "a plan changed who may enter a host that has no record, so the edge could not confirm it",

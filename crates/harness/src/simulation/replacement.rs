@@ -55,10 +55,14 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     world.enter(staying)?;
     let new = (&faults(world) - &before).into_iter();
     let new = new.filter(|fault| !is_freed_tunnel(world, fault) && !is_overwritten(fault, &waiting));
-    problems.other.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
+    let (unnoticed, new): (BTreeSet<_>, BTreeSet<_>) = new.partition(|fault| is_lost_position(world, fault));
     world.start();
     look(world);
     calm(world).await;
+    let lasting = if unnoticed.is_empty() { unnoticed } else { &unnoticed & &faults(world) };
+    problems
+        .other
+        .extend(new.union(&lasting).map(|fault| format!("after the teardown of the other cluster: {fault}")));
     world.crash();
     // A parent whose deletion waits is no longer in Git.
     if world.resources().iter().any(|(_, it)| is_going(it)) {
@@ -100,6 +104,11 @@ fn names_of(world: &World, test: impl Fn(&Value) -> bool) -> BTreeSet<String> {
 /// A stopped operator cannot take a tunnel that has become free.
 pub(super) fn is_freed_tunnel(world: &World, fault: &str) -> bool {
     Excuse::FreedTunnel.covers(fault == checker::NOT_TAKEN && !world.is_running())
+}
+
+/// Nor can it report that a rule is gone which was not its own.
+pub(super) fn is_lost_position(world: &World, fault: &str) -> bool {
+    Excuse::LostPosition.covers(fault.ends_with(checker::NO_ANCHOR) && !world.is_running())
 }
 
 /// A parent that was Ready before the rebuild is reported itself. One that was not may have served only through its status.

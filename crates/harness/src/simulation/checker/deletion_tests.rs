@@ -119,6 +119,15 @@ fn a_teardown_excuses_only_the_untaken_tunnel_of_a_stopped_operator() {
 }
 
 #[test]
+fn a_teardown_excuses_only_the_position_of_a_stopped_operators_rule() {
+    let is_excused =
+        |steps, fault| after(steps, |runner| replacement::is_lost_position(&runner.world, fault));
+    assert!(is_excused("crash", super::NO_ANCHOR));
+    assert!(!is_excused("settle", super::NO_ANCHOR) && !is_excused("crash", "its rule does not exist"));
+    assert_refused(&[Excuse::LostPosition]);
+}
+
+#[test]
 fn a_rebuilt_resource_may_blame_only_a_resource_that_is_not_ready() {
     let is_excused = |message: &str, zone_state: &str| {
         let spec = json!({ "zoneRef": { "name": "it" }, "name": "a", "type": "TXT", "content": "a" });

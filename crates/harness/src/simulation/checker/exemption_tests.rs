@@ -46,6 +46,23 @@ fn unexplained(script: &str) -> String {
 }
 
 #[test]
+fn a_load_balancer_may_miss_a_pool_only_if_cloudflare_lacks_it() {
+    let origins = json!([{ "name": "a", "address": "origin.example.net" }]);
+    let pool = json!({ "name": "it", "checkRegions": ["WEU"], "origins": origins });
+    let entry = json!({ "poolRef": { "name": "it" } });
+    let balancer = json!({ "zoneRef": { "name": "it" }, "name": "a.example.com", "defaultPools": [entry], "fallbackPool": entry });
+    let script = format!(
+        "{}{}settle\ncrash\n{}{}",
+        zone(),
+        in_account("LoadBalancerPool", "it", pool),
+        resource("LoadBalancer", "it", &balancer),
+        failing("loadbalancer/it", "HostNotServed", "the account has no pool")
+    );
+    let is_wrong = |script: &str| unexplained(script).contains("stays False HostNotServed");
+    assert!(is_wrong(&script) && !is_wrong(&format!("{script}cf delete load-balancer-pool it")));
+}
+
+#[test]
 fn a_restart_excuses_no_field_or_secret_that_the_status_recorded() {
     let secret = |value| format!("apply {}\n", super::secret("default", value));
     let binding = json!({ "name": "KEY", "secretKeyRef": { "name": super::INPUT_NAME, "key": "key" } });

@@ -66,12 +66,14 @@ impl Backend {
                 || self.service.contains(&format!(".{}.svc.", other.namespace)))
                 && !other.logins.contains(PUBLIC)
         };
-        if self.logins.contains(PUBLIC) && all.any(is_rival) {
-            return [CLOSED.to_owned(), access::behind(&self.service, CLOSED)].into();
+        let mut logins = self.logins.clone();
+        // Beside a protected route, it is closed unless it has a login too.
+        if all.any(is_rival) && logins.remove(PUBLIC) {
+            logins.insert(CLOSED.to_owned());
         }
         // A closed route that has no backend either may answer with each error.
-        let outcomes = self.logins.iter().map(|login| access::behind(&self.service, login));
-        outcomes.chain(self.logins.get(CLOSED).cloned()).collect()
+        let outcomes = logins.iter().map(|login| access::behind(&self.service, login));
+        outcomes.chain(logins.get(CLOSED).cloned()).collect()
     }
 }
 
@@ -177,7 +179,9 @@ impl Traffic {
     pub(super) fn of(world: &World, facts: &History, tunnel: &str) -> Self {
         let class = |name: &str| world.kubernetes.get("IngressClass", None, name);
         let mut all = owners(|kind| world.kubernetes.list(kind));
-        all.sort_by_key(|one| (text(one, "/metadata/creationTimestamp").to_owned(), key_of(one)));
+        all.sort_by_key(|one| {
+            (text(one, "/metadata/creationTimestamp").to_owned(), key_of(one), text(one, "/kind").to_owned())
+        });
         let judged = |mut one: Value| {
             let standing = standing(&one, is_controlled(&one, class));
             if tunnel_of(text(&one, "/spec/rules/0/host")) != tunnel {
@@ -206,9 +210,10 @@ impl Traffic {
         self.kept.iter().any(|kept| kept.is_empty() || kept == host || covers(kept, host))
     }
 
-    /// Whether some path of a host may have this outcome.
+    /// Whether some path or default backend of a host may have this outcome.
     pub(super) fn is_outcome_at(&self, host: &str, outcome: &str) -> bool {
-        let mut backends = self.paths.iter().filter(|path| path.host == host).map(|path| &path.leads_to);
+        let of_paths = self.paths.iter().filter(|path| path.host == host).map(|path| &path.leads_to);
+        let mut backends = of_paths.chain(self.defaults.get(host).into_iter().flatten());
         backends.any(|backend| backend.outcomes(std::iter::empty()).contains(outcome))
     }
 
@@ -359,12 +364,17 @@ impl Path {
             let backend = Backend { service: first.leads_to.service.clone(), ..self.leads_to.clone() };
             return backend.outcomes(std::iter::empty());
         }
-        let is_rival = self.path == first.path && self.kind == "RegularExpression" && self.fits(path);
+        let is_rival = self.path == first.path && self.is_pattern() && self.fits(path);
         if is_rival { self.leads_to.outcomes(std::iter::empty()) } else { BTreeSet::new() }
     }
 
+    fn is_pattern(&self) -> bool {
+        self.kind == "RegularExpression" || self.kind == "ImplementationSpecific" && self.path.contains('[')
+    }
+
+    /// Of two equal paths, the one that matches less comes first. An HTTPRoute's expression must match the whole request.
     fn rank(&self) -> usize {
-        ["Exact", "Prefix", "ImplementationSpecific"].iter().position(|kind| *kind == self.kind).unwrap_or(3)
+        ["Exact", "Prefix", "RegularExpression"].iter().position(|kind| *kind == self.kind).unwrap_or(3)
     }
 
     fn fits(&self, path: &str) -> bool {

@@ -51,6 +51,8 @@ mod exemption_tests;
 #[cfg(test)]
 mod login_tests;
 #[cfg(test)]
+mod routing_tests;
+#[cfg(test)]
 mod status_tests;
 #[cfg(test)]
 mod tests;
@@ -68,8 +70,9 @@ pub(super) use self::known_limits::cannot_be_deleted;
 pub(super) use self::leaks::SECRET_MARKER;
 use self::oracle::Subject;
 pub(super) use self::oracle::{
-    Draw, INBOX, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel,
-    SETTINGS_MODELS, SettingsModel, TRANSFORMS, UNBALANCED, config_map, redirects_manifest, ref_of, secret,
+    Draw, INBOX, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, NO_ANCHOR, Planned, RULE_MODELS,
+    RuleModel, SETTINGS_MODELS, SettingsModel, TRANSFORMS, UNBALANCED, config_map, redirects_manifest,
+    ref_of, secret,
 };
 pub(super) use self::publisher::unpublished;
 pub(super) use self::traffic::NOT_TAKEN;

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::access_model::access_keys;
 use super::class_model::{self, Classes, class_name, literal, namespace, publishable, rule_hosts};
+use super::ingress_model::covers;
 use super::login_model::{APPLICATION, host_of, is_login};
 use crate::edge::{EdgeRequest, End, Entry, IngressPath, Route};
 use crate::simulation::history::History;
@@ -139,6 +140,12 @@ fn leftovers(world: &World, facts: &History, classes: &Classes<'_>) -> Vec<Strin
         classes.is_kflares(ingress) || is_of_published_class && says_who_enters
     };
     let asked = BTreeSet::from_iter(classes.ingresses().filter(asks).flat_map(rule_hosts));
+    // A host below a listed wildcard gets its own copy of that rule, so that the path of a login can be closed.
+    let has_copy = |host: &str| {
+        let mut protected = classes.ingresses().filter(|ingress| access_keys(ingress).next().is_some());
+        asked.iter().any(|wildcard| covers(wildcard, host))
+            && protected.any(|ingress| rule_hosts(ingress).any(|named| named == host))
+    };
     let mut left = BTreeSet::new();
     for (_, record) in world.cloudflare.records_anywhere() {
         let host = text(&record, "/name");
@@ -155,7 +162,7 @@ fn leftovers(world: &World, facts: &History, classes: &Classes<'_>) -> Vec<Strin
             items(&stored, "/config/ingress").iter().filter(|rule| text(rule, "/service").contains("://"));
         let hosts = forwarding
             .map(|rule| text(rule, "/hostname"))
-            .filter(|host| !host.is_empty() && !asked.contains(host));
+            .filter(|host| !host.is_empty() && !asked.contains(host) && !has_copy(host));
         left.extend(hosts.map(|host| format!("{host} has a rule, but no Ingress asks for it")));
     }
     left.into_iter().collect()

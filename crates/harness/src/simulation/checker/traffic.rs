@@ -178,18 +178,23 @@ impl TrafficContext<'_> {
 
     /// Owners that answer 503 for lack of an application, and got no Warning.
     fn closed_silently(&self) -> Vec<String> {
-        let is_warned = |one: &Value| {
+        let is_warned = |one: &Value, reason: &str| {
             self.facts.events().map(Versions::last).any(|event| {
                 event["involvedObject"]["uid"] == one["metadata"]["uid"]
                     && event["type"] == "Warning"
-                    && event["reason"] == "AccessNotReady"
+                    && event["reason"] == reason
             })
         };
         let is_refused = |route: &Value| hosts(route).iter().any(|host| self.is_disputed(host));
-        let silent = self
-            .traffic
-            .closed()
-            .filter(|route| !is_warned(route) && !Excuse::HeldHost.covers(is_refused(route)));
+        // A route that is refused all its hosts has no path to close.
+        let has_no_host = |route: &Value| {
+            is_warned(route, "HostNotAllowed") && hosts(route).iter().all(|host| self.has_refused_route(host))
+        };
+        let silent = self.traffic.closed().filter(|route| {
+            !is_warned(route, "AccessNotReady")
+                && !Excuse::HeldHost.covers(is_refused(route))
+                && !Excuse::RefusedRoute.covers(has_no_host(route))
+        });
         silent
             .map(|one| format!("{} {} is closed without a Warning", text(one, "/kind"), key_of(one).1))
             .collect()

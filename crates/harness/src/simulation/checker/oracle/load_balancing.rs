@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::Subject;
 use super::model::{Draw, Field, Model, same, same_set};
 use super::references::{explains, granted, id_of, ids_of, same_if_set};
+use crate::simulation::history::named_ids;
 use crate::simulation::object::{items, path, text};
 
 const COMMON: Model = Model { renames: true, explains, ..Model::PLAIN };
@@ -113,7 +114,9 @@ pub(super) const BALANCER: Model = Model {
             && Model::of_kind(subject.kind)
                 .and_then(|model| model.at_key(subject))
                 .is_some_and(|live| live.json["proxied"] != true);
-        reason == "AlreadyExists" && would_convert || (COMMON.explains)(subject, reason)
+        reason == "AlreadyExists" && would_convert
+            || reason == "HostNotServed" && lacks_pool(subject)
+            || (COMMON.explains)(subject, reason)
     },
     ..COMMON
 };
@@ -160,6 +163,16 @@ pub(super) const HEALTH_CHECK: Model = Model {
     matches: check_matches,
     ..COMMON
 };
+
+/// Whether a pool of a load balancer names an object that Cloudflare no longer has, as a paused one does.
+fn lacks_pool(subject: &Subject<'_>) -> bool {
+    let entries =
+        items(subject.object, "/spec/defaultPools").iter().chain([&subject.object["spec"]["fallbackPool"]]);
+    let mut pools = entries.filter_map(|entry| subject.referenced(POOL.kind, &entry["poolRef"]));
+    pools.any(|pool| {
+        named_ids(POOL.kind, &pool).iter().any(|id| subject.live.iter().all(|live| live.id != *id))
+    })
+}
 
 /// Cloudflare keeps a monitor that a pool names, and a pool that a load balancer names.
 fn undeletable(subject: &Subject<'_>, own: &CloudObject) -> Option<&'static str> {

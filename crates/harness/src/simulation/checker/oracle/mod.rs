@@ -36,7 +36,9 @@ use serde_json::Value;
 
 pub(in crate::simulation) use self::managed_transform::{MANAGED_TRANSFORM, TRANSFORMS, listed};
 pub(in crate::simulation) use self::model::{Draw, Model, Planned};
-pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, redirects_manifest, ref_of};
+pub(in crate::simulation) use self::rule::{
+    LIST, NO_ANCHOR, QUOTA_MESSAGE, UNBALANCED, redirects_manifest, ref_of,
+};
 pub(in crate::simulation) use self::rule_models::{MANAGED_PHASE, RULE_MODELS, RuleModel};
 pub(in crate::simulation) use self::settings::{INBOX, SETTINGS_MODELS, SettingsModel};
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};

@@ -18,6 +18,9 @@ pub(in crate::simulation) const LIST: &str = "rule_ips";
 /// A part of Cloudflare's message when a phase is full.
 pub(in crate::simulation) const QUOTA_MESSAGE: &str = "maximum number of rules";
 
+/// The problem of a resource whose `spec.position` names no rule.
+pub(in crate::simulation) const NO_ANCHOR: &str = "the rule in its position does not exist";
+
 /// The fields that every spec and every rule has, and that a [`Variant`] leaves out.
 const COMMON_SPEC: [&str; 8] =
     ["accountRef", "zoneRef", "type", "expression", "enabled", "description", "priority", "position"];
@@ -140,7 +143,7 @@ impl<'s> Phase<'s> {
         if position.is_null() {
             return Ok(());
         }
-        let anchor = self.anchor().ok_or("the rule in its position does not exist")?;
+        let anchor = self.anchor().ok_or(NO_ANCHOR)?;
         // Rules that kflare cannot move may lie between, as may those of another cluster, which would move them back.
         let may_be_between = |at: usize| match &owners[at] {
             Some(other) => !is_ready(other) || is_paused(other) || other["spec"]["position"] == *position,

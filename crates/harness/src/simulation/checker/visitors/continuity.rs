@@ -78,6 +78,10 @@ struct Period {
     has_several_states: bool,
     /// The hosts whose login was unusable after one of its edits.
     unusable_logins: BTreeSet<String>,
+    /// The paths that all their routes called public at its start.
+    public_before: BTreeSet<Address>,
+    /// Those that became so in one of its states. They need no login, even if the next edit brings it back.
+    opened: BTreeSet<Address>,
 }
 
 /// Runs the steps of a scenario, and returns the interruptions that its edits have caused.
@@ -96,6 +100,9 @@ pub(in crate::simulation) async fn run_observed(
         let passes_time = matches!(step.command, Command::Settle { .. } | Command::Advance(_));
         if let Some(period) = period.as_mut().filter(|period| passes_time && !period.before.is_empty()) {
             let asked = asked(&runner.world);
+            if matches!(step.command, Command::Advance(by) if by < AT_REST_AFTER) {
+                period.opened.extend(&called_public(&runner.world) - &period.public_before);
+            }
             period.before.retain(|address, answer| {
                 let had_rule = answer.backend.as_ref().is_ok_and(|backend| backend.contains("://"));
                 asked.contains(address) && !(had_rule && stays_on_lan(&runner.world, &address.0))
@@ -149,6 +156,18 @@ fn asked(world: &World) -> Vec<Address> {
     addresses
 }
 
+/// The paths whose routes all say that they are public.
+fn called_public(world: &World) -> BTreeSet<Address> {
+    let mut all = BTreeMap::new();
+    for (name, host) in hosts(world) {
+        for request in &host.paths {
+            *all.entry((name.clone(), request.path.clone())).or_insert(true) &=
+                login_model::says_public(&request.object);
+        }
+    }
+    all.into_iter().filter(|(_, is_public)| *is_public).map(|(address, _)| address).collect()
+}
+
 fn answer(kubernetes: &ApiServer, cloudflare: &Cloudflare, (host, path): &Address) -> Answer {
     let route = Route::walk_connected(kubernetes, cloudflare, EdgeRequest::new(host, path));
     let backend = match (route.outcome(), &route.rule) {
@@ -197,7 +216,10 @@ impl Period {
             let sample = Sample { write: write.to_owned(), at: Instant::now(), answers: answers.collect() };
             shared.lock().unwrap_or_else(PoisonError::into_inner).push(sample);
         })));
-        Some(Self { before, samples, has_several_states: false, unusable_logins: BTreeSet::new() })
+        let has_login = before.values().any(|answer| answer.has_login);
+        let public_before = if has_login { called_public(world) } else { BTreeSet::new() };
+        let (unusable_logins, opened) = Default::default();
+        Some(Self { before, samples, has_several_states: false, unusable_logins, public_before, opened })
     }
 
     fn judge(self, world: &World, line: usize, expects: Expects) -> Problems {
@@ -213,7 +235,8 @@ impl Period {
                     .extend((expects == Expects::ServedHosts).then(|| format!("{subject} ends as {end}")));
                 continue;
             }
-            let is_open = |answer: &Answer| before.has_login && after.has_login && !answer.has_login;
+            let needs_login = before.has_login && after.has_login && !self.opened.contains(address);
+            let is_open = |answer: &Answer| needs_login && !answer.has_login;
             let is_lost = |answer: &Answer| match &answer.backend {
                 Ok(_) => {
                     !self.has_several_states

@@ -178,7 +178,8 @@ fn wrongly_up(visits: &[Visit<'_>]) -> Option<String> {
 
 fn wrongly_down(visits: &[Visit<'_>], verdict: &str) -> Option<String> {
     let mut own = visits.iter().filter(|visit| visit.request.backend != Backend::OfOtherRoute);
-    let is_served = own.all(|visit| visit.outcome() == Outcome::Reaches);
+    let is_served =
+        own.all(|visit| visit.outcome() == Outcome::Reaches && !visit.lacks_service_behind_gateway());
     let first = visits.first()?;
     if !is_served || unseen::excuses_outage(first, verdict) {
         return None;

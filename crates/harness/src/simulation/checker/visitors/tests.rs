@@ -147,8 +147,33 @@ fn a_lost_token_excuses_only_what_cloudflare_alone_shows() {
         &format!("{pause}\n{delete}"),
         "404 no-record",
     );
+    let going = format!("{record}\nsettle\ndelete cloudflareaccount/main\nsettle");
+    excuses_only(
+        &format!("{going}\n{lose}\nsettle\n{delete}"),
+        &format!("{going}\n{delete}"),
+        "404 no-record",
+    );
     assert_refused(&[Excuse::UnreadHosts, Excuse::PausedAccount]);
     assert!(found(&format!("{lose}\nsettle"), true, PUBLIC).ends_with("kflare calls the host down: planted"));
+}
+
+#[test]
+fn the_host_of_a_published_gateway_may_be_down_only_for_a_service_that_gets_requests() {
+    let scenario = include_str!("../../../../../../scenarios/gateway/published_without_a_service.txt");
+    let scenario = scenario.replace("base.yaml published", "../gateway/base.yaml ../gateway/published");
+    let rename = format!(r#"patch httproute/app {{"spec": {{"hostnames": ["{HOST}"]}}}}"#);
+    assert_eq!(found_in(&format!("{scenario}{rename}"), true, PUBLIC), "");
+    let idle = scenario.replace(r#""canary","#, r#""canary", "weight": 0,"#);
+    assert!(found_in(&format!("{idle}{rename}"), true, PUBLIC).ends_with("calls the host down: planted"));
+}
+
+#[test]
+fn a_load_balancer_that_is_not_proxied_fails_only_at_an_unhealthy_origin() {
+    let steps = "cf create load-balancer-monitor m
+        cf create load-balancer-pool p monitor=@load-balancer-monitor/m
+        cf create load-balancer web.example.com proxied=false
+        cf set load-balancer-pool p healthy=";
+    excuses_only(&format!("{steps}true"), &format!("{steps}false"), "dns-only");
 }
 
 #[test]
@@ -352,6 +377,9 @@ fn only_the_calls_of_a_move_between_applications_are_excused() {
     };
     let late = |count| format!("{unguarded}\n{gives}\nadvance 2s\n{}\n{takes}", edits(count));
     let found = interruptions(&late(1));
+    assert!(found.contains("has no login after PUT"), "{found}");
+    // A route that has said so all along opens nothing between two edits.
+    let found = interruptions(&format!("annotate ingress/web kflare.dev/public=true\n{}", late(1)));
     assert!(found.contains("has no login after PUT"), "{found}");
 
     let (checked, renamed) =

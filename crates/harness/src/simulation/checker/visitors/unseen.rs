@@ -6,13 +6,13 @@ use serde_json::Value;
 
 use super::super::account;
 use super::super::reasons::is_paused;
-use super::host::{Request, UNNAMED_PATH};
+use super::host::{Backend, Request, UNNAMED_PATH};
 use super::requests::hosts;
 use super::visit::Visit;
 use crate::edge::End;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::named_ids;
-use crate::simulation::object::{key, ready, text};
+use crate::simulation::object::{is_going, key, ready, text};
 use crate::world::World;
 
 /// Whether kflare may miss that this request fails.
@@ -78,9 +78,10 @@ fn has_twin_zone(visit: &Visit<'_>) -> bool {
 fn lacks_token(visit: &Visit<'_>) -> bool {
     let reasons = [Reason::SecretNotFound, Reason::TokenKeyMissing, Reason::InvalidToken].map(Reason::name);
     let accounts = visit.cluster.kubernetes.list("CloudflareAccount");
-    // A paused account does not say what is wrong with its token.
-    let is_silent =
-        |resource: &Value| is_paused(resource) && account::problem(visit.cluster, resource).is_some();
+    // An account does not say what is wrong with its token while it is paused, or while its deletion waits.
+    let is_silent = |resource: &Value| {
+        (is_paused(resource) || is_going(resource)) && account::problem(visit.cluster, resource).is_some()
+    };
     Excuse::UnreadHosts.covers(accounts.iter().any(|resource| reasons.contains(&ready(resource).1)))
         || Excuse::PausedAccount.covers(accounts.iter().any(is_silent))
 }
@@ -131,7 +132,10 @@ fn is_only_in_standby(visit: &Visit<'_>) -> bool {
     if visit.is_local() || !visit.is_at_owner() || !matches!(visit.route.outcome(), End::Status(404)) {
         return false;
     }
-    let covers = |own: &Request| own.path == UNNAMED_PATH || visit.request.path.starts_with(&own.path);
+    let covers = |own: &Request| {
+        let is_of_application = own.backend == Backend::Rule && !own.is_required;
+        !is_of_application && (own.path == UNNAMED_PATH || visit.request.path.starts_with(&own.path))
+    };
     hosts(serving).get(visit.name).is_some_and(|host| !host.paths.iter().any(covers))
 }
 

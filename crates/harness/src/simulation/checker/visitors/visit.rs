@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::super::access_model::includes;
 use super::host::{Backend, Host, Request};
-use crate::edge::{EdgeRequest, End, Entry, Route};
+use crate::edge::{Choice, EdgeRequest, End, Entry, Route};
 use crate::simulation::history::named_ids;
 use crate::simulation::object::{items, key, ready, text};
 use crate::world::World;
@@ -95,6 +95,8 @@ impl<'a> Visit<'a> {
             End::Product(_) if self.request.backend == Backend::Worker => Outcome::Reaches,
             End::TurnedOff(_) => Outcome::Other,
             End::DnsOnly if self.is_unproxied_in_vain() => Outcome::Fails,
+            End::DnsOnly if self.route.balancer.as_ref().is_some_and(Choice::is_unhealthy) => Outcome::Fails,
+            End::Elsewhere if self.is_at_disabled_worker_domain() => Outcome::Fails,
             End::DnsOnly | End::Elsewhere | End::Product(_) => reaches(self.request.backend == Backend::Host),
             // Nothing says where the cloudflared of a tunnel runs that no cluster has.
             End::Reached | End::Outside | End::Cloudflared => {
@@ -139,6 +141,23 @@ impl<'a> Visit<'a> {
         }
     }
 
+    /// Whether a published Gateway gets the request, and its route sends some to a Service that does not exist. The edge ends at the
+    /// Gateway, which answers those with 500.
+    pub(super) fn lacks_service_behind_gateway(&self) -> bool {
+        let route = &*self.request.object;
+        if route["kind"] != "HTTPRoute"
+            || !matches!(self.request.backend, Backend::Address(_) | Backend::Rule)
+        {
+            return false;
+        }
+        let mut backends = items(route, "/spec/rules").iter().flat_map(|rule| items(rule, "/backendRefs"));
+        backends.any(|backend| {
+            let namespace = backend.get("namespace").unwrap_or(&route["metadata"]["namespace"]).as_str();
+            backend["weight"] != 0
+                && self.cluster.kubernetes.get("Service", namespace, text(backend, "/name")).is_none()
+        })
+    }
+
     pub(super) fn tunnel(&self) -> &Value {
         self.route.tunnel.as_ref().unwrap_or(&Value::Null)
     }
@@ -152,6 +171,12 @@ impl<'a> Visit<'a> {
         let record = self.record();
         matches!(self.route.outcome(), End::DnsOnly)
             && (text(record, "/content").ends_with(TUNNEL_DOMAIN) || record["meta"]["read_only"] == true)
+    }
+
+    /// The record of such a domain stays, and points at a placeholder.
+    fn is_at_disabled_worker_domain(&self) -> bool {
+        let domains = self.cluster.cloudflare.objects_of("worker-domain");
+        domains.iter().any(|domain| domain.key == self.name && domain.json["enabled"] == false)
     }
 
     fn is_at_backend(&self) -> bool {
