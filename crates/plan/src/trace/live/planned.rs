@@ -6,8 +6,8 @@ use kinds::hooks::domain_name::canonical;
 use kinds::names::routing::RECORD_KIND;
 use kinds::{Kind, Resource};
 
-use super::reads::Wanted;
 use super::state::{ListedApplication, Live, Logins, Record, TunnelStatus, digest};
+use super::wanted::Wanted;
 use crate::model::MemberId;
 use crate::model::resources::zone_kind;
 use crate::trace::access_rules::{Reference, Rules};
