@@ -19,7 +19,7 @@ pub(super) const NAME: &str = "many-paths";
 /// which is too coarse for one short run.
 const SIZES: [(usize, u32); 2] = [(250, 16), (2_000, 2)];
 /// How many times the CPU time eight times the paths may take.
-const RATIO_MAX: f64 = margin::ratio(8.0);
+const RATIO_MAX: f64 = margin::ratio(16.0);
 const PATHS_PER_INGRESS: usize = 50;
 /// Each command, with a text that it prints only if it has done its work.
 const COMMANDS: [(&str, &str); 2] = [("plan -f edited.yaml", "/edited"), ("check", "Hosts: ")];

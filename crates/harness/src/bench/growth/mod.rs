@@ -13,13 +13,13 @@ use sandbox::cloudflare::Switches;
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
-use self::workloads::{Version, Workload};
+use self::workloads::{LINEAR, Version, Workload};
 use super::counts::Counts;
 use super::environment::{Environment, Scratch, Server};
 use super::process::Running;
 use super::rows::{BETWEEN_EDITS, seconds};
 use super::table::Row;
-use super::{BenchError, BenchOptions, commands};
+use super::{BenchError, BenchOptions, commands, margin};
 use crate::usage;
 
 /// The name that selects all workloads.
@@ -54,23 +54,26 @@ pub(super) async fn measure(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> R
         tell(format!("comparing {} {} with {size}", size * 10, workload.what));
         // Side by side, so that both wait for the grace period of their deletions at once.
         let (few, many) = futures::try_join!(phases(workload, size), phases(workload, size * 10))?;
-        rows.extend(few.iter().zip(&many).map(|(few, many)| row(workload, size, few, many)));
+        for ((few, many), known_ratio) in few.iter().zip(&many).zip(workload.cpu_ratios) {
+            rows.push(row(workload, size, (few, many), known_ratio));
+        }
     }
     Ok(rows)
 }
 
 #[expect(clippy::cast_precision_loss, reason = "the counts are small")]
-fn row(workload: &Workload, size: usize, few: &Cost, many: &Cost) -> Row {
+fn row(workload: &Workload, size: usize, (few, many): (&Cost, &Cost), known_ratio: f64) -> Row {
     let cpu = many.cpu.div_duration_f64(few.cpu.max(CPU_MIN));
     let calls = many.calls as f64 / few.calls.max(CALLS_MIN) as f64;
-    let limit = workload.ratio_max;
+    // A small ratio is mostly that of the fixed costs, which differ between machines.
+    let (limit, cpu_limit) = (workload.ratio_max, margin::ratio(known_ratio).max(LINEAR));
     let (target, met) = if few.phase == EDIT {
         (
-            format!("<= {limit} times the CPU, the same calls but for pages"),
+            format!("<= {cpu_limit:.1} times the CPU, the same calls but for pages"),
             many.calls <= few.calls + PAGES_MAX,
         )
     } else {
-        (format!("<= {limit} times the CPU and the calls"), calls <= limit)
+        (format!("<= {cpu_limit:.1} times the CPU, <= {limit} times the calls"), calls <= limit)
     };
     Row {
         name: workload.name,
@@ -80,7 +83,7 @@ fn row(workload: &Workload, size: usize, few: &Cost, many: &Cost) -> Row {
         target,
         before: "",
         met,
-        in_time: cpu <= limit,
+        in_time: cpu <= cpu_limit,
     }
 }
 

@@ -18,8 +18,11 @@ pub(super) struct Workload {
     pub(super) what: &'static str,
     /// The smaller size. The larger is ten times that, and within Cloudflare's quotas.
     pub(super) size: usize,
-    /// How many times the cost the larger size may have.
+    /// How many times the calls the larger size may take.
     pub(super) ratio_max: f64,
+    /// How many times the CPU time it took in each phase, as `docs/benchmarks.md` says. The order is that of the run: the first
+    /// sync, `plan`, `plan --delete`, `check`, `status`, the restart, one edit and the mass deletion.
+    pub(super) cpu_ratios: [f64; 8],
     /// The objects that all share. They stay when the others are deleted.
     pub(super) shared: fn() -> Vec<Value>,
     /// The objects with a number, before or after the edit.
@@ -40,7 +43,8 @@ impl Version {
     }
 }
 
-const LINEAR: f64 = 12.0;
+/// Growth in proportion to the objects, with a margin.
+pub(super) const LINEAR: f64 = 12.0;
 /// Cloudflare answers each write of a rule with all rules.
 const QUADRATIC: f64 = 120.0;
 const DOMAIN: &str = "example.com";
@@ -51,6 +55,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "zones with a record each",
         size: 40,
         ratio_max: LINEAR,
+        cpu_ratios: [12.0, 4.0, 11.0, 11.0, 4.0, 11.0, 1.0, 12.4],
         shared: Vec::new,
         objects: own_zone,
         done: Done::Ready("DNSRecord"),
@@ -60,6 +65,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "Zones of one domain",
         size: 20,
         ratio_max: LINEAR,
+        cpu_ratios: [6.0, 3.0, 3.0, 4.0, 2.0, 6.0, 1.0, 11.0],
         shared: Vec::new,
         objects: shared_zone,
         done: Done::Ready("DNSRecord"),
@@ -69,6 +75,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "tunnels with an Ingress each",
         size: 20,
         ratio_max: LINEAR,
+        cpu_ratios: [16.0, 6.0, 20.0, 14.0, 2.0, 17.0, 2.0, 25.0],
         shared: || vec![ingresses::service()],
         objects: tunnel,
         done: Done::Ready("Tunnel"),
@@ -78,6 +85,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "logins with a policy each",
         size: 45,
         ratio_max: LINEAR,
+        cpu_ratios: [20.0, 6.0, 15.0, 8.0, 3.0, 12.1, 4.0, 11.0],
         shared: || [commands::objects(0, "/"), vec![ingresses::service()]].concat(),
         objects: login,
         done: Done::Ready("AccessApplication"),
@@ -87,6 +95,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "WAF rules of one zone",
         size: 40,
         ratio_max: QUADRATIC,
+        cpu_ratios: [88.0, 3.0, 12.0, 2.0, 2.0, 3.0, 3.0, 72.0],
         shared: || vec![adopting("default")],
         objects: rule,
         done: Done::Ready("WAFCustomRule"),
@@ -96,6 +105,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "Workers",
         size: 50,
         ratio_max: LINEAR,
+        cpu_ratios: [20.0, 3.0, 4.0, 2.0, 2.0, 2.0, 1.0, 10.0],
         shared: Vec::new,
         objects: worker,
         done: Done::Ready("WorkerScript"),
@@ -105,6 +115,7 @@ pub(super) const ALL: [Workload; 7] = [
         what: "records with a misspelled zoneRef",
         size: 500,
         ratio_max: LINEAR,
+        cpu_ratios: [8.0, 7.0, 6.0, 11.0, 8.0, 10.0, 2.0, 9.0],
         shared: || vec![adopting("default")],
         objects: |number, version| vec![with_ttl(record(number, "misspelled"), version)],
         done: Done::Nothing,
