@@ -18,7 +18,7 @@ use tokio::time::Instant;
 use tracing::Instrument;
 
 use crate::leader::Lease;
-use crate::limits::{PARKED_MAX, URGENT_PLACES};
+use crate::limits::{PARKED_MAX, RESERVED_PLACES, URGENT_PLACES};
 use crate::queue::{Lane, Requeue, Slice, limited_kind, triggers};
 use crate::reconcile::{self, Context, panicked, registry};
 use crate::routing;
@@ -116,19 +116,8 @@ impl Dispatcher {
         state.queue.advance(now);
         let next_check = state.promote_urgent(self.context.parked.has_throttled_call(), now);
         loop {
-            let parked = self.context.parked.count().min(PARKED_MAX);
-            let places = self.concurrency.max(1) + parked;
-            if reconciles.len() >= places + URGENT_PLACES {
-                break;
-            }
-            let (later, per_kind) =
-                (self.timings.watch_backoff_first, self.concurrency_per_kind.saturating_add(parked));
-            let Some(slice) = next_slice(
-                &mut state,
-                later,
-                if reconciles.len() < places { Room::PerKind(per_kind) } else { Room::OnlyUrgent },
-                now,
-            ) else {
+            let Some(room) = self.room(reconciles.len()) else { break };
+            let Some(slice) = next_slice(&mut state, self.timings.watch_backoff_first, room, now) else {
                 break;
             };
             if let Some(kind) = limited_kind(&slice.unit) {
@@ -139,6 +128,22 @@ impl Dispatcher {
         self.context.shared.metrics.queue(state.queue.ready(), 0, 0);
         state.queue.next_deadline().into_iter().chain(next_check).min()
     }
+
+    /// Returns which units may start beside this many reconciles.
+    fn room(&self, reconciles: usize) -> Option<Room> {
+        let waiting = self.context.parked.count();
+        let parked = waiting.min(PARKED_MAX);
+        let (places, reserved) = (self.concurrency.max(1) + parked, (waiting - parked).min(RESERVED_PLACES));
+        if reconciles < places {
+            Some(Room::PerKind(self.concurrency_per_kind.saturating_add(parked)))
+        } else if reconciles < places + reserved {
+            Some(Room::Reserved)
+        } else if reconciles < places + reserved + URGENT_PLACES {
+            Some(Room::OnlyUrgent)
+        } else {
+            None
+        }
+    }
 }
 
 /// Which units may start.
@@ -146,6 +151,8 @@ impl Dispatcher {
 pub(crate) enum Room {
     /// Urgent ones, and those of a kind of which fewer than this many run.
     PerKind(usize),
+    /// Urgent ones, and any but drift checks and the kinds that have taken the other places.
+    Reserved,
     OnlyUrgent,
 }
 
@@ -154,9 +161,11 @@ pub(crate) enum Room {
 pub(crate) fn next_slice(state: &mut State, later: Duration, room: Room, now: Instant) -> Option<Slice> {
     loop {
         let running = |kind| state.running.get(kind).copied().unwrap_or_default();
-        let mut slice = state.queue.take_where(|lane| match (lane, room) {
+        let mut slice = state.queue.take_where(|lane, class| match (lane, room) {
             (Lane::Urgent, _) | (Lane::Other, Room::PerKind(_)) => true,
             (Lane::Kind(kind), Room::PerKind(limit)) => running(kind) < limit,
+            (Lane::Other, Room::Reserved) => class < Class::Drift,
+            (Lane::Kind(kind), Room::Reserved) => class < Class::Drift && running(kind) < RESERVED_PLACES / 2,
             (_, Room::OnlyUrgent) => false,
         })?;
         let is_ready = match slice.unit {
@@ -252,6 +261,7 @@ async fn one(context: Arc<Context>, slice: Slice) {
     }
     metrics.queue(state.queue.ready(), 0, retried);
     drop(state);
+    context.guard_reads.sweep();
     metrics.reconcile_ended(&running, ended);
     context.shared.notify();
 }

@@ -30,6 +30,13 @@ pub const LIST_AGE_MAX: Duration = Duration::from_secs(120);
 /// The same while other work waits for the unit, such as an edit or a route in the same zone.
 pub const BACKLOG_TURN: Duration = Duration::from_secs(30);
 
+/// How long before a reconcile began another may have read a list for its guards. One that waits for the budget may share lists
+/// up to [`LIST_AGE_MAX`], because its own reads would be as old by the time of its delete.
+pub(crate) const GUARD_READ_REUSE: Duration = Duration::from_secs(30);
+
+/// The number of writes whose paths are remembered: those of five minutes at Cloudflare's rate limit. An older read is repeated.
+pub(crate) const RECENT_WRITES_MAX: usize = 1_200;
+
 /// Number of due members that ends a batching delay (hold-off) early: the largest DNS batch that Cloudflare accepts.
 pub const SLICE_FULL: usize = cf_api::limits::BATCH_MAX_PAID;
 
@@ -183,6 +190,9 @@ pub const MAX_CONCURRENT_EVENT_WRITES: usize = MAX_CONCURRENT_STATUS_PATCHES;
 /// Maximum number of reconciles that may wait for request budget in addition to the running ones. Each keeps its
 /// snapshot in memory.
 pub const PARKED_MAX: usize = 64;
+
+/// Reconciles that may run beyond those, so that a new host need not wait for a place behind hundreds of deletions or drift checks.
+pub(crate) const RESERVED_PLACES: usize = 16;
 
 /// The time after a call has waited for request budget in which routes are searched for urgent work. It bridges the pauses
 /// between the stages of a large reconcile.

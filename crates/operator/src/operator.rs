@@ -31,6 +31,7 @@ use crate::reconcile::Context;
 use crate::reconcile::drift::DriftWatch;
 use crate::reconcile::effects::Effects;
 use crate::reconcile::events::{self, Publisher};
+use crate::reconcile::guard_reads::GuardReads;
 use crate::reconcile::missing_references::ReferenceWatch;
 use crate::reconcile::registry::Registrar;
 use crate::reconcile::send::Sender;
@@ -447,5 +448,6 @@ fn context(
         parked: Parked::default(),
         portions: config.portions,
         reloads_token: config.token_reload_file.is_some(),
+        guard_reads: GuardReads::default(),
     }
 }

@@ -69,7 +69,7 @@ pub use model::{
 };
 pub use next_check::NextCheck;
 pub use observe::absorb::absorb;
-pub use observe::read::{fold, fold_registry, reads};
+pub use observe::read::{fold, fold_registry, is_guard_read, reads};
 pub use predict::predict;
 pub use report::{Report, is_in_sync, report};
 pub use shape::List;

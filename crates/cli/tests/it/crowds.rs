@@ -8,12 +8,12 @@ use serde_json::{Value, json};
 /// Long enough for a new cluster to come to rest.
 const REST: &str = "advance 4m\n";
 
-fn resource(kind: &str, name: &str, mut spec: Value) -> Value {
+pub(crate) fn resource(kind: &str, name: &str, mut spec: Value) -> Value {
     spec["accountRef"] = json!({ "name": "main" });
     json!({ "apiVersion": "kflare.dev/v1alpha1", "kind": kind, "metadata": { "name": name }, "spec": spec })
 }
 
-fn apply(objects: impl IntoIterator<Item = Value>) -> String {
+pub(crate) fn apply(objects: impl IntoIterator<Item = Value>) -> String {
     Vec::from_iter(objects.into_iter().map(|object| format!("apply {object}\n"))).concat()
 }
 
@@ -83,7 +83,7 @@ fn deletions_that_wait_for_the_rate_limit_do_not_restart_each_other() {
     assert_eq!(calls("", &setup, &change), calls("rate-limit=0", &setup, &change));
 }
 
-fn team(number: u64, path: &str) -> [Value; 3] {
+pub(crate) fn team(number: u64, path: &str) -> [Value; 3] {
     let name = format!("team-{number}");
     let metadata = json!({ "name": name });
     let parameters = json!({ "apiGroup": "kflare.dev", "kind": "Tunnel", "name": name, "namespace": "default", "scope": "Namespace" });
@@ -100,7 +100,7 @@ fn team(number: u64, path: &str) -> [Value; 3] {
     [resource("Tunnel", &name, json!({ "name": name })), class, ingress]
 }
 
-fn teams(count: u64) -> String {
+pub(crate) fn teams(count: u64) -> String {
     let service = json!({
         "apiVersion": "v1", "kind": "Service", "metadata": { "name": "web" },
         "spec": { "clusterIP": "10.0.0.10", "ports": [{ "port": 80 }] },

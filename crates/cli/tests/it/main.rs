@@ -16,6 +16,7 @@ mod election;
 mod faults;
 mod flags;
 mod go_kflare;
+mod guards;
 mod host_holders;
 mod hostile;
 mod imports;

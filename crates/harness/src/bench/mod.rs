@@ -12,6 +12,7 @@ mod environment;
 mod export;
 mod failover;
 mod growth;
+mod guards;
 mod host_check;
 mod ingresses;
 mod large_ingress;
@@ -109,6 +110,8 @@ pub struct BenchOptions<'o> {
     pub sizes: &'o [usize],
     /// The smaller size of the growth workloads, in place of their own.
     pub growth_size: Option<usize>,
+    /// The sample manifests, of which the rows of the guards delete copies.
+    pub samples: &'o [serde_json::Value],
 }
 
 /// Measures. Takes minutes, and tells what it is at.
@@ -166,7 +169,26 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
         tell("adding hosts to a full zone".to_owned());
         table.rows.extend(simulated(large_ingress::full_zone().map_ok(|row| [row]))?);
     }
+    if is_sandbox {
+        table.rows.extend(deletions(order, tell)?);
+    }
     runtime.block_on(measured(table, order, tell))
+}
+
+/// Measures what mass deletions cost, and what they mean for a new host.
+fn deletions(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Vec<Row>, BenchError> {
+    let ([each_kind, crowd], mut rows) = (guards::ROWS, Vec::new());
+    if order.wants(&[each_kind]) {
+        for kind in guards::guarded_kinds() {
+            tell(format!("deleting copies of the sample {}", kind.name));
+            rows.extend(simulated(guards::of_kind(kind, order.samples).map_ok(|row| [row]))?);
+        }
+    }
+    if order.wants(&[crowd]) {
+        tell("deleting hundreds of stores".to_owned());
+        rows.extend(simulated(guards::crowd(order.samples).map_ok(|row| [row]))?);
+    }
+    Ok(rows)
 }
 
 /// Measures rows in virtual time, and adds the CPU time of them all. The sandbox runs in the same process, so it is included.

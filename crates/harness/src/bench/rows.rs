@@ -67,6 +67,8 @@ pub const ROWS: &[&str] = &[
     "registry-idle",
     "registry-create",
     "registry-reclaim",
+    "guards",
+    "guards-crowd",
     "growth",
     "growth-zones",
     "growth-shared-zone",

@@ -5,11 +5,11 @@
 //! its API version; otherwise `plan` decides whether that is safe.
 
 pub mod budgets;
+mod recent_writes;
 pub mod transport;
 
 use std::borrow::Cow;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -31,6 +31,7 @@ use tokio::time::Instant;
 use tower::ServiceExt;
 
 use self::budgets::{Budgets, Token, lock};
+use self::recent_writes::RecentWrites;
 use self::transport::{Transport, TransportError};
 use crate::clock::Clock;
 use crate::credentials::entropy::Entropy;
@@ -82,7 +83,7 @@ pub struct Cloudflare {
     budgets: Arc<Budgets>,
     is_read_only: bool,
     silent_wait_max: Duration,
-    writes: AtomicU64,
+    writes: Mutex<RecentWrites>,
     version: Negotiation,
 }
 
@@ -107,7 +108,7 @@ impl Cloudflare {
             budgets,
             is_read_only: false,
             silent_wait_max: SILENT_WAIT_MAX,
-            writes: AtomicU64::new(0),
+            writes: Mutex::default(),
             version: Negotiation::default(),
         }
     }
@@ -139,7 +140,12 @@ impl Cloudflare {
 
     /// The number of writes that have ended so far.
     pub(crate) fn writes(&self) -> u64 {
-        self.writes.load(Ordering::Relaxed)
+        lock(&self.writes).count()
+    }
+
+    /// Whether a write after the first `known` ones may have changed what a read returns.
+    pub(crate) fn may_have_changed(&self, read: &Request, known: u64) -> bool {
+        lock(&self.writes).may_have_changed(read, known)
     }
 
     /// Sends one request, waiting first until the token's budget allows it.
@@ -223,7 +229,9 @@ impl Cloudflare {
             }
             () = terms.time.over() => Err(TransportError::new(TransportFailure::Cancelled)),
         };
-        self.writes.fetch_add(request.is_write().into(), Ordering::Relaxed);
+        if request.is_write() {
+            lock(&self.writes).add(request);
+        }
         let status = answer.as_ref().map_or(0, |response| response.status().as_u16());
         self.metrics.called(terms.controller, request.method.as_str(), request.route, status, sent.elapsed());
         let response = answer.map_err(|error| {

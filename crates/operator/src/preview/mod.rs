@@ -50,6 +50,7 @@ use crate::limits::PREVIEW_RECONCILES_MAX;
 use crate::queue::{Queue, Requeue, RequeueCause, Slice, triggers};
 use crate::reconcile::Context;
 use crate::reconcile::effects::Effects;
+use crate::reconcile::guard_reads::GuardReads;
 pub use crate::reconcile::overlay::PhaseOrder;
 use crate::reconcile::overlay::{PredictedState, SimulatedWrites};
 use crate::reconcile::registry::Registrar;
@@ -410,6 +411,7 @@ fn context(
         parked: Parked::default(),
         portions: config.portions,
         reloads_token: true,
+        guard_reads: GuardReads::default(),
     }
 }
 

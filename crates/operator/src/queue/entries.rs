@@ -8,7 +8,7 @@ use plan::model::Projection;
 use plan::{MemberId, UnitKey};
 use tokio::time::Instant;
 
-use super::{Due, Requeue, RequeueCause};
+use super::{Due, Queue, Requeue, RequeueCause};
 use crate::limits::{PENDING_RECHECK_FIRST, PENDING_RECHECK_SHARE, REFUSAL_RETRIES};
 use crate::timings::Timings;
 
@@ -80,6 +80,8 @@ pub(super) struct MemberState {
     /// The number of units in which the member is due. More than one while it moves between units.
     pub(super) due: u32,
     pub(super) timer: Option<(Instant, u64)>,
+    /// When the last change of its resource by someone else was seen, such as its deletion.
+    changed: Option<Instant>,
     /// The start of the back-off of [`Requeue::Pending`].
     pending_since: Option<Instant>,
     /// How many retries [`Requeue::Refused`] has granted since the member last changed or was in sync.
@@ -118,6 +120,17 @@ impl MemberState {
         let Requeue::Pending(max) = again else { return again };
         let waited = now.saturating_duration_since(*self.pending_since.get_or_insert(now));
         Requeue::Pending((waited / PENDING_RECHECK_SHARE).max(timings.pause(PENDING_RECHECK_FIRST)).min(max))
+    }
+}
+
+impl Queue {
+    pub(super) fn note_change(&mut self, member: &MemberId, now: Instant) {
+        self.members.entry(member.clone()).or_default().changed = Some(now);
+    }
+
+    /// Returns when the last change of a member's resource by someone else was seen.
+    pub(crate) fn last_change(&self, member: &MemberId) -> Option<Instant> {
+        self.members.get(member)?.changed
     }
 }
 

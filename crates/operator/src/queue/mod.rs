@@ -154,11 +154,11 @@ impl Queue {
     /// Dequeues the next unit that can run and marks it as running. The slice has at most [`SLICE_MAX`] members, chosen
     /// by budget class and then by waiting time.
     pub fn take(&mut self) -> Option<Slice> {
-        self.take_where(|_| true)
+        self.take_where(|_, _| true)
     }
 
-    /// Like [`Self::take`], but skips the lanes that are not open. Their units keep their place.
-    pub fn take_where(&mut self, is_open: impl Fn(Lane) -> bool) -> Option<Slice> {
+    /// Like [`Self::take`], but skips the lanes that are not open to their first class. Their units keep their place.
+    pub fn take_where(&mut self, is_open: impl Fn(Lane, Class) -> bool) -> Option<Slice> {
         loop {
             let key = self.ready.pop(&is_open)?;
             let Some(unit) = self.units.get_mut(&key) else { continue };

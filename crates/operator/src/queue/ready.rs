@@ -56,10 +56,10 @@ impl Ready {
     }
 
     /// Removes the first unit among the lanes that are open.
-    pub(super) fn pop(&mut self, is_open: impl Fn(Lane) -> bool) -> Option<UnitKey> {
-        let open = self.0.iter_mut().filter(|(lane, _)| is_open(**lane));
-        let first = open.filter_map(|(_, units)| units.first_entry()).min_by_key(|entry| *entry.key())?;
-        Some(first.remove())
+    pub(super) fn pop(&mut self, is_open: impl Fn(Lane, Class) -> bool) -> Option<UnitKey> {
+        let heads = self.0.iter_mut().filter_map(|(lane, units)| Some((*lane, units.first_entry()?)));
+        let open = heads.filter(|(lane, entry)| is_open(*lane, entry.key().0));
+        Some(open.min_by_key(|(_, entry)| *entry.key())?.1.remove())
     }
 
     pub(super) fn len(&self) -> usize {

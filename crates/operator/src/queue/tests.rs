@@ -51,7 +51,7 @@ fn a_closed_lane_is_asked_once_and_keeps_its_order() {
         queue.add(&UnitKey::Object(member.clone()), member, Class::User, now);
     }
     let asked = std::cell::Cell::new(0);
-    let without_zones = |lane| {
+    let without_zones = |lane, _| {
         asked.set(asked.get() + 1);
         lane != Lane::Kind("Zone")
     };

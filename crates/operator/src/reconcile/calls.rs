@@ -21,6 +21,8 @@ pub(super) enum Call {
 #[derive(Clone)]
 pub(super) enum Answer<'a> {
     Read(&'a Read, ReadResponse, Timestamp),
+    /// In place of the time, it has the number of this process's writes by then.
+    Guard(&'a Read, ReadResponse, u64),
     Write(&'a Act, Outcome, Timestamp),
 }
 
@@ -65,6 +67,10 @@ impl Reconcile<'_> {
     async fn call<'a>(&self, call: &'a Call) -> Answer<'a> {
         let (context, snapshot, tokens, time) = (self.context, &self.snapshot, &self.tokens, &self.time);
         match call {
+            Call::Read(read) if plan::is_guard_read(snapshot, read) => {
+                let (response, writes) = Box::pin(self.guard_read(read)).await;
+                Answer::Guard(read, response, writes)
+            }
             Call::Read(read) => {
                 let (account, began) = (self.account_of(read), self.now());
                 Answer::Read(read, context.read(snapshot, read, &account, tokens, time).await, began)
@@ -88,6 +94,10 @@ impl Reconcile<'_> {
             Answer::Read(read, response, began) => {
                 gather::claims_of_answer(&self.context.shared.lock().cache, &mut self.snapshot, &response);
                 self.fold(read, response, began);
+            }
+            Answer::Guard(read, response, writes) => {
+                self.guard_reads.push((read.clone(), writes));
+                self.apply(Answer::Read(read, response, self.now()));
             }
             Answer::Write(act, outcome, at) => {
                 self.moved |= matches!(outcome, Outcome::Done(_));

@@ -6,6 +6,7 @@ use std::time::Duration;
 use plan::UnitKey;
 
 use super::effects::Effects;
+use super::guard_reads::GuardReads;
 use super::registry::Registrar;
 use super::send::Sender;
 use crate::clock::Clock;
@@ -29,6 +30,8 @@ pub struct Context {
     pub sender: Arc<Sender>,
     /// The ownership registries. `None` without `--owner-id`.
     pub registrar: Option<Registrar>,
+    /// The reads that the guards of deletions share.
+    pub guard_reads: GuardReads,
     /// Whether writes are sent or only simulated.
     pub effects: Effects,
     /// The wall clock.
@@ -46,10 +49,12 @@ pub struct Context {
 }
 
 impl Context {
-    /// Starts the timer of a unit's reconcile. A unit runs once at a time, so its calls become urgent with the work that waits.
+    /// Starts the timer of a unit's reconcile. A unit runs once at a time, so its calls get the class of the work that waits.
     pub(crate) fn timer(&self, unit: UnitKey, allowed: Duration) -> ReconcileTimer {
         let shared = Arc::clone(&self.shared);
-        ReconcileTimer::start(allowed, self.parked.clone())
-            .urgent_if(move || shared.lock().queue.is_urgent(&unit))
+        ReconcileTimer::start(allowed, self.parked.clone()).awaited_by(move || {
+            let state = shared.lock();
+            state.queue.waiting_class(&unit, |member| state.cache.is_going(member))
+        })
     }
 }

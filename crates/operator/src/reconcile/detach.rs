@@ -69,6 +69,7 @@ impl<'c> Reconcile<'c> {
             elsewhere: self.elsewhere.clone(),
             detached: None,
             list: None,
+            guard_reads: self.guard_reads.clone(),
             ..*self
         };
         answers.values().for_each(|answer| rest.apply(answer.clone()));

@@ -17,6 +17,7 @@ pub mod drift;
 pub mod effects;
 pub mod events;
 pub mod gather;
+pub mod guard_reads;
 pub(crate) mod lease;
 pub(crate) mod missing_references;
 pub(crate) mod overlay;
@@ -40,6 +41,7 @@ use plan::model::snapshot::{Credential, Member, Snapshot};
 use plan::{
     Act, Decision, Hold, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey,
 };
+use tokio::time::Instant;
 
 use self::calls::Call;
 pub use self::context::Context;
@@ -93,6 +95,10 @@ struct Reconcile<'c> {
     left: Vec<(MemberId, Requeue)>,
     /// The list that later portions still need.
     list: Option<portions::Shared>,
+    /// When the latest deletion or edit among the members was seen.
+    asked: Option<Instant>,
+    /// The reads that no delete has relied on yet, each with the number of this process's writes when it began.
+    guard_reads: Vec<(Read, u64)>,
     /// True if one pass cannot hold all members.
     has_backlog: bool,
     /// True if a write succeeded, so an immediate requeue may make further progress.
@@ -137,6 +143,8 @@ impl<'c> Reconcile<'c> {
             time,
             left,
             list: None,
+            asked: None,
+            guard_reads: Vec::new(),
             has_backlog: false,
             moved: false,
             is_terminal: false,
@@ -153,6 +161,9 @@ impl<'c> Reconcile<'c> {
         gather::route_hosts(&state, &mut self.snapshot);
         state.add_former_holders(&mut self.snapshot, self.context.effects.overlay().is_some());
         gather::users(&state, &mut self.snapshot);
+        for member in self.snapshot.members.keys() {
+            self.asked = self.asked.max(state.queue.last_change(member).or_else(|| Some(Instant::now())));
+        }
         drop(state);
         for (member, why) in unknown {
             tracing::warn!(%member, why, "cannot read the resource from the cache; will retry");
@@ -191,7 +202,11 @@ impl<'c> Reconcile<'c> {
                     Box::pin(self.confirm_awaited()).await;
                     is_confirmed = true;
                 }
-                Decision::Stage(acts) => self.send(acts).await,
+                Decision::Stage(acts) => {
+                    if !self.drop_outdated_guard_reads(&acts) {
+                        self.send(acts).await;
+                    }
+                }
                 Decision::ReadLease => {
                     let Context { sender, lease, .. } = self.context;
                     let read = Box::pin(gather::kept_objects(&sender.kubernetes, lease));

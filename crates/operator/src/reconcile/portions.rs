@@ -56,6 +56,7 @@ impl Reconcile<'_> {
             }
             // A rotated token takes effect with the next pass.
             self.tokens.clear();
+            self.guard_reads.clear();
             gather::next_pass(&mut self.snapshot, (self.context.clock)());
             rest = self.gather(rest).await;
             let members = self.snapshot.members.len();

@@ -21,6 +21,7 @@ use crate::config::Portions;
 use crate::credentials::Credentials;
 use crate::leader::Lease;
 use crate::queue::{Due, Queue};
+use crate::reconcile::guard_reads::GuardReads;
 use crate::reconcile::overlay::SimulatedWrites;
 use crate::state::Shared;
 use crate::timings::Timings;
@@ -56,6 +57,7 @@ fn context(cache: Cache) -> Context {
         parked: Parked::default(),
         portions: Portions::default(),
         reloads_token: false,
+        guard_reads: GuardReads::default(),
     }
 }
 

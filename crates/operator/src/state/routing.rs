@@ -7,7 +7,7 @@ use cf_api::token::Secret;
 use kinds::Key;
 use kinds::names::routing::{
     APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, CUSTOM_HOSTNAME_KIND, POLICY_KIND, POOL_KIND,
-    RECORD_KIND, SETTINGS_KIND,
+    RECORD_KIND, SETTINGS_KIND, TUNNEL_KIND,
 };
 use plan::dns::host::covers;
 use plan::routing::index::Index;
@@ -20,6 +20,7 @@ use tokio::time::Instant;
 
 use super::State;
 use crate::cache::{Change, ObjectSummary};
+use crate::queue::triggers;
 
 impl State {
     /// Runs a routing step and enqueues what it wakes. Returns `None` if routing is disabled.
@@ -73,6 +74,9 @@ impl State {
         if has_new_offer {
             resources.extend(cache.waiting_for_a_host(false));
         }
+        for member in Vec::from_iter(resources.extract_if(.., |member| self.is_unaffected_deletion(member))) {
+            self.queue.add_afterwards(triggers::unit_of(&self.cache, &member), member);
+        }
         self.wake_all(resources);
         if has_new_offer {
             self.wake_publishers();
@@ -84,6 +88,16 @@ impl State {
             self.resync_publishers();
         }
         Some(result)
+    }
+
+    /// Whether a Tunnel or Zone is in the middle of a deletion that no route objects to. Any change of the routes wakes it, and
+    /// would make it drop a delete that waits for the budget, and read all of its guards again.
+    fn is_unaffected_deletion(&self, member: &MemberId) -> bool {
+        [TUNNEL_KIND, zone_kind()].contains(&member.kind)
+            && self.queue.is_running(member)
+            && self.cache.is_going(member)
+            && self.dependents(member).is_empty()
+            && self.tenants(member).is_empty()
     }
 
     /// Updates the routing index outside a reconcile.
@@ -98,7 +112,7 @@ impl State {
 
     /// Does the same after a change to a resource, if that can matter.
     pub(super) fn survey_after(&mut self, changed: &MemberId) {
-        if changed.kind == kinds::names::routing::TUNNEL_KIND {
+        if changed.kind == TUNNEL_KIND {
             self.routing_step(false, &mut Effects::default(), |cx| {
                 cx.index.tunnel_changed(&changed.key, cx.resources, cx.wakes)
             });

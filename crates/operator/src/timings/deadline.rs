@@ -71,8 +71,8 @@ pub struct ReconcileTimer {
     urgency: Option<Urgency>,
 }
 
-/// Says whether urgent work waits for the reconcile.
-struct Urgency(Box<dyn Fn() -> bool + Send + Sync>);
+/// Returns the highest class of the work that waits for the reconcile.
+struct Urgency(Box<dyn Fn() -> Option<Class> + Send + Sync>);
 
 impl std::fmt::Debug for Urgency {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -95,26 +95,26 @@ impl ReconcileTimer {
         Self { began: Instant::now(), allowed, parked, waits: Mutex::default(), urgency: None }
     }
 
-    /// Makes the reconcile's calls urgent while `is_urgent` says so.
+    /// Raises the reconcile's calls to the class of the work that waits for it.
     #[must_use]
-    pub fn urgent_if(self, is_urgent: impl Fn() -> bool + Send + Sync + 'static) -> Self {
-        Self { urgency: Some(Urgency(Box::new(is_urgent))), ..self }
+    pub fn awaited_by(self, waiting: impl Fn() -> Option<Class> + Send + Sync + 'static) -> Self {
+        Self { urgency: Some(Urgency(Box::new(waiting))), ..self }
     }
 
     /// Pauses the timer while a call of this class waits for request budget, and returns the class with which to ask again.
-    /// The wait ends early if the reconcile becomes urgent.
+    /// The wait ends early if work of a higher class waits for the reconcile.
     pub async fn wait_for_budget(&self, class: Class, until: Instant) -> Class {
         let _throttled = ParkedGuard::counting(&self.parked.throttled);
         let _waiting = self.waiting();
-        let (Some(Urgency(is_urgent)), false) = (&self.urgency, class == Class::Urgent) else {
+        let (Some(Urgency(waiting)), false) = (&self.urgency, class == Class::Urgent) else {
             tokio::time::sleep_until(until).await;
             return class;
         };
         while Instant::now() < until {
-            if is_urgent() {
+            if let Some(raised) = waiting().filter(|other| *other < class) {
                 // Only a write that has waited gives way to an urgent member, instead of using up its calls.
                 tokio::time::sleep(Duration::from_millis(1)).await;
-                return Class::Urgent;
+                return raised;
             }
             tokio::time::sleep_until(until.min(Instant::now() + URGENT_CHECK_INTERVAL)).await;
         }
@@ -125,6 +125,11 @@ impl ReconcileTimer {
     #[must_use]
     pub fn left(&self) -> Duration {
         self.allowed.saturating_sub(self.began.elapsed().saturating_sub(self.waited()))
+    }
+
+    /// Returns the time since the reconcile began, including its waits.
+    pub(crate) fn elapsed(&self) -> Duration {
+        self.began.elapsed()
     }
 
     /// Returns how long the reconcile has waited for request budget so far.

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use cf_api::budget::Class;
 use jiff::Timestamp;
 
 use crate::decide::lifecycle;
-use crate::model::{MemberId, Read, ReadResponse, ReadTarget, Snapshot, Step, reading_context};
+use crate::model::{Member, MemberId, Read, ReadResponse, ReadTarget, Snapshot, Step, reading_context};
 use crate::observe::quota;
 use crate::registry::{Registry, RegistryRequest};
 use crate::shape;
@@ -60,12 +61,33 @@ fn loss_reads(snapshot: &Snapshot) -> Vec<Read> {
             continue;
         }
         let Ok(context) = reading_context(member) else { continue };
+        // Guards can read hundreds of lists, so they leave a part of the budget to edits and new hosts, as retries do.
+        // Those of Access read few, and the deletion of a service token takes access away.
+        let gives_way =
+            member.class == Class::User && waits_for_guards(snapshot, member) && !member.kind.is_of_access();
+        let class = if gives_way { Class::Retry } else { member.class };
         for (request, paging) in pending {
-            if !reads.iter().any(|read| read.request == request && read.cred == *context.cred) {
-                let (cred, members, class) = (context.cred.clone(), vec![id.clone()], member.class);
+            if let Some(same) =
+                reads.iter_mut().find(|read| read.request == request && read.cred == *context.cred)
+            {
+                same.class = same.class.min(class);
+            } else {
+                let (cred, members) = (context.cred.clone(), vec![id.clone()]);
                 reads.push(Read { cred, members, what: ReadTarget::Losses, request, paging, class });
             }
         }
     }
     reads
+}
+
+/// Whether a read is made for the guards of a deletion, so that other deletions may share it.
+#[must_use]
+pub fn is_guard_read(snapshot: &Snapshot, read: &Read) -> bool {
+    let mut members = read.members.iter().filter_map(|id| snapshot.members.get(id));
+    read.what == ReadTarget::Losses && members.any(|member| waits_for_guards(snapshot, member))
+}
+
+/// A user waits for every read of a dry run. The reads for a record or route that leads to a tunnel hand its traffic over.
+fn waits_for_guards(snapshot: &Snapshot, member: &Member) -> bool {
+    member.is_in_teardown() && snapshot.deletions.simulated.is_none() && member.kind.tunnel_target().is_none()
 }

@@ -75,12 +75,14 @@ fn measure(arguments: &BenchArguments) -> anyhow::Result<ExitCode> {
         _ => bench::Server::Sandbox,
     };
     let sizes: Vec<usize> = arguments.sizes.iter().filter_map(|size| usize::try_from(*size).ok()).collect();
+    let samples = Vec::from_iter(crate::manifest::samples()?.into_iter().map(|sample| sample.object));
     let progress = Progress::begin("running benchmarks, which takes minutes");
     let order = bench::BenchOptions {
         server,
         rows: &arguments.rows,
         sizes: &sizes,
         growth_size: arguments.growth_size,
+        samples: &samples,
     };
     let at = RefCell::new("cannot run the benchmarks".to_owned());
     let table = bench::run(order, &|text| {

@@ -81,6 +81,7 @@ fn references<'c>(cache: &'c Cache, member: &MemberId) -> impl Iterator<Item = M
 pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, now: Instant) -> usize {
     let mut woken = BTreeSet::new();
     if (change.foreign || awaited) && change.after.is_some() {
+        queue.note_change(&change.member, now);
         woken.insert(change.member.clone());
     }
     let visible = |seen: &Option<crate::cache::ObjectSummary>| seen.as_ref().map(|seen| seen.visible);
