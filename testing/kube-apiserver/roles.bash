@@ -84,12 +84,43 @@ developer_publishes_a_service() {
     holds "an HTTPRoute is served, and an Ingress of another class passes without annotations or rules"
 }
 
+# developer_sees STATUS TEXT ARGUMENT...: kflare ends with that status and prints that text, with only the developer's rights.
+developer_sees() {
+    local status=0
+    KUBECONFIG=$scratch/developer kflare "${@:3}" >"$scratch/developer.log" 2>&1 || status=$?
+    cat "$scratch/developer.log"
+    [ "$status" = "$1" ] && grep -qE -- "$2" "$scratch/developer.log" &&
+        ! grep -E 'no record|no proxied record|does not exist|found no' "$scratch/developer.log"
+}
+
+developer_tests_its_hosts() {
+    k config view --raw --flatten --minify -o json | "$(.ci/tool jq)" --arg name "$TENANT" '.contexts[0].context.namespace = $name' >"$scratch/inside"
+    "$(.ci/tool jq)" --arg name "$TENANT" '.users[0].user.as = $name' "$scratch/inside" >"$scratch/developer"
+    eventually "the Service has no endpoint" developer_sees 2 "^FAIL +Service +$TENANT/web:80: no ready endpoints" status own.example.com
+    KUBECONFIG=$scratch/inside add_endpoint web 80
+    eventually "status shows the route" developer_sees 1 "^ok +Route +Ingress $TENANT/own" status own.example.com
+    eventually "status shows the login" developer_sees 1 '^ +Admits +carol@example.com' status private.example.com
+    eventually "status lists the hosts" developer_sees 1 'own.example.com' status
+    eventually "another namespace's host is unknown" developer_sees 1 '^\? +DNS' status blog.example.com
+    eventually "the public host is visited" developer_sees 0 '^ok .*own.example.com/: the request gets in' check --visit own.example.com
+    eventually "the login is visited" developer_sees 0 '^ok .*: Access stops strangers' check --visit private.example.com
+    eventually "the HTTPRoute is visited" developer_sees 0 'route.example.com/: .*the request gets in' check --visit route.example.com
+    eventually "another namespace's host gets no request" developer_sees 1 'gets no request' check --visit blog.example.com
+    eventually "a plan names the missing right" developer_sees 1 'permission denied' plan --all
+
+    k config view --raw --flatten --minify -o json | "$(.ci/tool jq)" --arg name "$TENANT" '.users[0].user.as = $name' >"$scratch/developer"
+    eventually "status asks for the namespace" developer_sees 1 'name it with --namespace' status own.example.com
+    eventually "the flag names the namespace" developer_sees 1 "^ok +Route +Ingress $TENANT/own" status -n "$TENANT" own.example.com
+    holds "with edit in one namespace, status and check --visit work for its hosts"
+}
+
 developer_protects_a_host() {
     local annotation=kflare.dev/login
     in_sandbox create namespace "$TENANT"
     in_sandbox create service clusterip -n "$TENANT" web --tcp 80
     route private 'private.example.com/*=web:80' "$annotation=carol@example.com"
     eventually "the developer's host has a login" is_behind_login / private
+    developer_tests_its_hosts
     as_tenant annotate --overwrite ingress/private "$annotation=dave@example.com"
     eventually "the login has the new list" cloudflare_lacks carol@example.com
     as_tenant annotate httproute/own "$annotation=dave@example.com"

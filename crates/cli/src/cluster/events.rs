@@ -44,7 +44,9 @@ pub(crate) struct Events {
     pub(crate) host_holders: Option<String>,
     /// The summary of the last host check, which the Lease has too.
     pub(crate) host_check: Option<HostCheck>,
-    /// Its findings.
+    /// Whether the user may not read the Lease.
+    pub(crate) is_lease_forbidden: bool,
+    /// The findings of the host check.
     differences: Vec<(MemberId, plan::Event)>,
 }
 
@@ -59,6 +61,7 @@ impl Events {
     ) -> Result<Self, ClusterError> {
         let leases = Api::<Lease>::namespaced(client.clone(), &lease.namespace);
         let lease = timed_request(server, format!("Lease {lease}"), leases.get_opt(&lease.name)).await;
+        let is_lease_forbidden = matches!(lease, Err(ClusterError::Forbidden { .. }));
         let lease = match lease {
             // The Lease only refines the Events, so a user need not have access to the operator's namespace.
             Err(ClusterError::Forbidden { .. }) => None,
@@ -93,6 +96,7 @@ impl Events {
             blocked_hosts,
             host_holders,
             host_check,
+            is_lease_forbidden,
             differences,
         })
     }

@@ -45,7 +45,7 @@ pub struct OperatorArguments {
 
     /// Namespace of the operator
     ///
-    /// Defaults to kflare-system, or to that of the cluster's only kflare Deployment. It does not filter the output.
+    /// Defaults to kflare-system, or to that of the cluster's only kflare Deployment. It does not filter the output. If you have rights in only one namespace, name that one.
     #[arg(long, short, value_name = "NAME", value_parser = namespace)]
     pub namespace: Option<String>,
 
@@ -134,8 +134,7 @@ struct Candidates {
     selected: Option<Deployment>,
     /// The flags that would select each.
     known: Vec<String>,
-    /// Whether the user may not list Deployments.
-    is_forbidden: bool,
+    may_not_list_all: bool,
 }
 
 impl Candidates {
@@ -145,15 +144,16 @@ impl Candidates {
         given: &Values,
     ) -> anyhow::Result<Self> {
         let own = deployment::list(client, server, Some(asked.unwrap_or(DEFAULT_NAMESPACE))).await?;
-        let (is_forbidden, mut own, mut others) = (own.is_none(), own.unwrap_or_default(), Vec::new());
+        let (mut may_not_list_all, mut own, mut others) = (false, own.unwrap_or_default(), Vec::new());
         if own.is_empty() {
-            others = deployment::list(client, server, None).await?.unwrap_or_default();
+            let all = deployment::list(client, server, None).await?;
+            (may_not_list_all, others) = (all.is_none(), all.unwrap_or_default());
             if asked.is_none() && !is_exact {
                 own.clone_from(&others);
             }
         }
         let known = Vec::from_iter(if own.is_empty() { &others } else { &own }.iter().map(selecting_flags));
-        Ok(Self { selected: select(own, given, is_exact)?, known, is_forbidden })
+        Ok(Self { selected: select(own, given, is_exact)?, known, may_not_list_all })
     }
 }
 
@@ -215,7 +215,7 @@ impl OperatorSettings {
                 Candidates::list(cluster, (flag, false), &overrides.command_line).await?.selected;
             selecting.clear();
         }
-        let Candidates { selected, known, is_forbidden } = found;
+        let Candidates { selected, known, may_not_list_all } = found;
         if let Some(deployment) = selected {
             // Without a tunnel's name, the credentials in the environment may be meant for another tool.
             let credentials =
@@ -233,7 +233,7 @@ impl OperatorSettings {
         }
         let namespace = asked.unwrap_or(DEFAULT_NAMESPACE);
         let why = match known.is_empty() {
-            true if is_forbidden => "you may not list Deployments".to_owned(),
+            true if may_not_list_all => "you may not list all Deployments".to_owned(),
             true if asked.is_some() || is_exact => {
                 format!("found no Deployment of kflare in namespace {namespace} or elsewhere")
             }

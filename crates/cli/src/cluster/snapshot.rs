@@ -57,6 +57,8 @@ pub(crate) struct Snapshot {
     pub(crate) sources: Sources,
     /// The kinds that could not be listed, and so are unknown rather than empty.
     pub(crate) unread: BTreeMap<&'static str, ClusterError>,
+    /// If the whole cluster is forbidden, the namespaces whose objects of those kinds are known all the same.
+    pub(crate) own_namespaces: BTreeSet<String>,
 }
 
 /// Records a failed read. An unreachable server is an error, because every further list would wait for it too.
@@ -133,12 +135,14 @@ impl Snapshot {
             events,
             sources,
             unread,
+            own_namespaces: BTreeSet::new(),
         })
     }
 
     /// Also reads what shows whether routes work: connectors, endpoints, Events and published objects.
     pub(crate) async fn with_health(mut self, client: &Client, server: &str) -> Result<Self, ClusterError> {
-        let (lease, watched) = (&self.installation.lease, &self.installation.config.scope.namespaces);
+        Box::pin(self.read_own_namespaces(client, server)).await;
+        let (lease, watched) = (&self.installation.lease, &self.read_namespaces().clone());
         let tunnels = self.objects.keys().filter(|(kind, _)| *kind == TUNNEL_KIND).map(|(_, key)| key);
         let with_connector = tunnels.chain([lease]).map(|it| it.namespace.to_string()).collect();
         let found = list(&apis::<Deployment>(client, &with_connector), server, "deployments").await;
@@ -154,9 +158,14 @@ impl Snapshot {
         self.with_sources(client, server).await
     }
 
+    /// Returns the namespaces whose Services, endpoints and Events are read. Empty means all.
+    pub(crate) fn read_namespaces(&self) -> &BTreeSet<String> {
+        if self.is_confined() { &self.own_namespaces } else { &self.installation.config.scope.namespaces }
+    }
+
     /// Also reads the objects that DNSPublishers publish.
     pub(crate) async fn with_sources(mut self, client: &Client, server: &str) -> Result<Self, ClusterError> {
-        let watched = &self.installation.config.scope.namespaces;
+        let watched = self.read_namespaces();
         let publishers = kinds::kind(PUBLISHER_KIND)
             .into_iter()
             .flat_map(|kind| self.all(kind.name).map(move |it| (kind, it)));

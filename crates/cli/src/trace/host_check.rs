@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use plan::trace::{Checked, Health, State};
 use serde::Serialize;
 
-use crate::cluster::Snapshot;
+use crate::cluster::{EVENT, Snapshot};
 
 /// The state of the operator's host check.
 #[derive(Debug, Serialize)]
@@ -22,7 +22,12 @@ pub(crate) fn last_check(snapshot: &Snapshot) -> LastCheck {
     let Checked { summary, is_in_doubt, .. } = snapshot.events.checked(now);
     let Some(summary) = summary else {
         let none = "none, so changes made in Cloudflare do not show here; `kflare check` asks Cloudflare";
-        return LastCheck { health: State::Unchecked.because(none), time: None };
+        let is_unread = snapshot.events.is_lease_forbidden
+            || snapshot.is_confined()
+            || snapshot.unread.contains_key(EVENT);
+        let why =
+            if is_unread { "unknown, because the operator's record of it cannot be read" } else { none };
+        return LastCheck { health: State::Unchecked.because(why), time: None };
     };
     let (age, ago) = (summary.age(now), in_words(summary.age(now)));
     let health = if age > summary.lifetime() {

@@ -26,6 +26,12 @@ pub(crate) struct Report {
     pub(crate) host_check: LastCheck,
     /// The error for each kind that could not be listed.
     pub(crate) unread: BTreeMap<&'static str, String>,
+    /// The namespaces in which those kinds were read all the same.
+    #[serde(rename = "ownNamespaces", skip_serializing_if = "Vec::is_empty")]
+    pub(crate) own_namespaces: Vec<String>,
+    /// Whether the cluster is forbidden, and no namespace of the user is known.
+    #[serde(skip)]
+    pub(crate) needs_namespace: bool,
     pub(crate) tree: Vec<Node>,
     pub(crate) hosts: Vec<Host>,
     /// The hosts that point at a tunnel which is not this cluster's, by its address.
@@ -84,7 +90,8 @@ impl Report {
             _ => Some(format!("{number} {many}")),
         };
         let hosts = match self.hosts.len() {
-            0 => "No hosts found".to_owned(),
+            0 if self.unread.is_empty() => "No hosts found".to_owned(),
+            0 => "No hosts in what could be read".to_owned(),
             all => format!("{} of {all} hosts broken", self.hosts_in(State::Broken)),
         };
         let parts = [

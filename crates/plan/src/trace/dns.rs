@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use kinds::Reason;
-use kinds::names::routing::{BALANCER_KIND, CUSTOM_HOSTNAME_KIND, RECORD_KIND, TUNNEL_DOMAIN, TUNNEL_KIND};
+use kinds::names::routing::{
+    BALANCER_KIND, CUSTOM_HOSTNAME_KIND, PUBLISHER_KIND, RECORD_KIND, TUNNEL_DOMAIN, TUNNEL_KIND,
+};
 
 use super::aliases::Endless;
 use super::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domain};
@@ -14,6 +16,7 @@ use super::{balancer, site_addresses, zone};
 use crate::model::MemberId;
 use crate::model::finding::{Impact, Step, is_unwritten};
 use crate::routing::index::TunnelSource;
+use crate::routing::source::SOURCES;
 
 /// Returns the links from the zone to the tunnel or the origin.
 pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
@@ -44,7 +47,9 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
     {
         link.name = format!("{name}, {}", link.name);
     }
-    if !facts.surroundings.unread.is_empty() {
+    if !facts.surroundings.unread.is_empty()
+        && way.links.iter().all(|link| link.health.state != State::Unknown)
+    {
         let domains = kinds::KINDS.iter().filter(|kind| is_custom_domain(kind)).map(|kind| kind.name);
         let unknown =
             facts.unknown(&Vec::from_iter(domains.chain([RECORD_KIND, BALANCER_KIND, CUSTOM_HOSTNAME_KIND])));
@@ -186,7 +191,13 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
             .push(Step::DNS.link(&record.id, record.health.clone().at_most_warning("it is not written; ")));
     }
     if way.links.is_empty() {
-        way.links.push(Step::DNS.link("no record in this cluster", without_record(facts, host, named)));
+        let routes = SOURCES.iter().flat_map(|source| [source.route.kind, source.class.kind]);
+        way.links.push(
+            match facts.unknown(&Vec::from_iter([RECORD_KIND, PUBLISHER_KIND].into_iter().chain(routes))) {
+                Some(unknown) => Step::DNS.link("records", unknown),
+                None => Step::DNS.link("no record in this cluster", without_record(facts, host, named)),
+            },
+        );
         let rule = facts.covering(host).find_map(|(_, named)| named.rules.first());
         way.tunnels.extend(rule.map(|rule| Through::only(rule.tunnel.clone())));
     }

@@ -66,6 +66,8 @@ pub struct Surroundings {
     pub is_operator_stopped: bool,
     /// The kinds that could not be listed, and so are unknown rather than empty.
     pub unread: BTreeSet<&'static str>,
+    /// Whether only the user's own namespaces were read. Their objects are known even if the kind is `unread`.
+    pub is_confined: bool,
 }
 
 /// All that is known about the way of each host.
@@ -417,7 +419,8 @@ impl Facts {
     /// Returns the unknown state if one of these kinds could not be listed.
     pub(super) fn unknown(&self, kinds: &[&str]) -> Option<Health> {
         let kind = kinds.iter().find(|kind| self.surroundings.unread.contains(**kind))?;
-        Some(State::Unknown.because(format!("cannot read the kind {kind}")))
+        let place = if self.surroundings.is_confined { " outside your namespace" } else { "" };
+        Some(State::Unknown.because(format!("cannot read the kind {kind}{place}")))
     }
 
     /// Returns the name at the end of the CNAMEs that start at this one.

@@ -103,7 +103,9 @@ enum Coverage<'f> {
 
 impl<'f> Coverage<'f> {
     fn of(facts: &Facts, all: &[&'f Application]) -> Self {
-        if let Some(health) = facts.unknown(&[APPLICATION_KIND]) {
+        if all.is_empty()
+            && let Some(health) = facts.unknown(&[APPLICATION_KIND])
+        {
             return Self::Unread(health);
         }
         match all.iter().copied().max_by_key(|application| application.health.state) {

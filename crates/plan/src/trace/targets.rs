@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use kinds::names::routing::APPLICATION_KIND;
-
 use super::address;
 use super::end::{End, MatchedRule};
 use super::facts::Facts;
 use super::follow::follow;
 use super::live::Live;
-use super::result::{Access, Outcome, Trace};
+use super::result::{Access, Host, Outcome, Trace};
+use super::tracer::{Taker, Tracer};
 use super::visitors::UNNAMED;
 use crate::limits::VISITED_PATHS_MAX;
 use crate::model::finding::Entry;
@@ -25,6 +24,8 @@ pub enum Promise {
     Public,
     /// No login for many strangers, such as those in one country.
     PublicWithExceptions,
+    /// No login in the user's own namespace. Another may have one for the host.
+    PublicHere,
     /// A login.
     Login,
     /// A login that some addresses need not pass.
@@ -78,6 +79,22 @@ impl Targets<'_> {
     /// Chooses the paths of a host.
     pub fn of(self, host: &str) -> Result<Target, Skip> {
         let followed = follow(self.facts, host, None);
+        self.ensure_proxied(host, &followed)?;
+        Ok(self.paths(host, &followed))
+    }
+
+    /// The same for a host that the user has named. A user who may read only their own namespaces has no token to read its
+    /// record, so it is enough that an object there names it.
+    pub fn of_named(self, host: &str) -> Result<Target, Skip> {
+        match self.of(host) {
+            Err(Skip::Unread) if self.facts.surroundings.is_confined && self.facts.knows(host) => {
+                Ok(self.paths(host, &follow(self.facts, host, None)))
+            }
+            target => target,
+        }
+    }
+
+    fn ensure_proxied(self, host: &str, followed: &Host) -> Result<(), Skip> {
         if followed.access == Access::Private {
             return Err(Skip::Private);
         }
@@ -91,12 +108,18 @@ impl Targets<'_> {
         if host.contains('*') {
             return Err(Skip::Wildcard);
         }
+        // An object that could not be listed may name the host, or the account of its zone.
+        let may_be_unseen = !self.facts.surroundings.unread.is_empty();
         match self.live.is_proxied(host, self.facts.surroundings.is_sandbox) {
-            Some(true) => {}
-            _ if self.facts.is_site_address(host) => {}
-            None if self.facts.knows(host) => return Err(Skip::Unread),
-            Some(false) | None => return Err(Skip::NotProxied),
+            Some(true) => Ok(()),
+            _ if self.facts.is_site_address(host) => Ok(()),
+            None if self.facts.knows(host) || may_be_unseen => Err(Skip::Unread),
+            Some(false) if may_be_unseen && self.live.zone_of(host).is_none() => Err(Skip::Unread),
+            Some(false) | None => Err(Skip::NotProxied),
         }
+    }
+
+    fn paths(self, host: &str, followed: &Host) -> Target {
         let (mut target, mut served) = (Target::default(), BTreeSet::new());
         for trace in
             followed.paths.iter().filter(|trace| !trace.start.is_empty() && trace.end != End::Unrouted)
@@ -120,7 +143,7 @@ impl Targets<'_> {
                 target.skipped.push(Skip::PastLimit);
             }
         }
-        Ok(target)
+        target
     }
 
     /// Whether a route of the host asks for HTTPS.
@@ -143,18 +166,23 @@ impl Targets<'_> {
         match self.declared_login(host, path) {
             (Entry::Public, Access::Partial) => Promise::PublicWithExceptions,
             (Entry::Public, _) => Promise::Public,
+            (Entry::Unknown, _) if self.is_public_here(host, path) => Promise::PublicHere,
             (Entry::Unknown, _) => Promise::Unknown,
             (Entry::Login, Access::Partial) => Promise::LoginWithExceptions,
             (Entry::Anybody | Entry::Login | Entry::Nobody, _) => Promise::Login,
         }
     }
 
+    /// Whether only the user's own namespaces were read, and a route there serves a path without asking for a login.
+    fn is_public_here(self, host: &str, path: &str) -> bool {
+        self.facts.surroundings.is_confined
+            && address::deciding(&address::declared(self.facts, host), host, path).is_empty()
+            && matches!(Tracer::new(self.facts, None, host).taker(path), Taker::Rule(rule) if !rule.is_protected)
+    }
+
     /// Returns whom the manifests admit. Unlike the trace, it also counts a login that kflare has failed to write.
     fn declared_login(self, host: &str, path: &str) -> (Entry, Access) {
         const UNKNOWN: (Entry, Access) = (Entry::Unknown, Access::Unknown);
-        if self.facts.unknown(&[APPLICATION_KIND]).is_some() {
-            return UNKNOWN;
-        }
         let mut applications = address::deciding(&address::declared(self.facts, host), host, path);
         applications.retain(|application| !self.facts.deleted.contains(&application.id));
         let admitted = applications.iter().map(|application| {
@@ -167,6 +195,14 @@ impl Targets<'_> {
                 follow(self.facts, host, Some(path)).paths.iter().all(|trace| trace.entry == Entry::Public);
             if is_public { (Entry::Public, Access::Public) } else { UNKNOWN }
         })
+    }
+}
+
+impl Facts {
+    /// Whether only the user's own namespaces were read.
+    #[must_use]
+    pub const fn is_confined(&self) -> bool {
+        self.surroundings.is_confined
     }
 }
 

@@ -179,6 +179,9 @@ pub(super) fn backend_link(facts: &Facts, backend: &Backend) -> Link {
 fn service_health(facts: &Facts, key: &Key, port: Option<u16>) -> Health {
     let down = |why: &str| Health::down(Reason::BackendUnavailable, why);
     let (ports, slices) = match facts.backends.service(key) {
+        Service::Unwatched if facts.surroundings.is_confined => {
+            return State::Unknown.because("cannot read its namespace");
+        }
         Service::Unwatched => return State::Unchecked.because("its namespace is not watched"),
         Service::Missing => {
             return facts

@@ -9,6 +9,7 @@ use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::SecretRead;
 use operator::reader::is_temporary;
+use plan::model::resources::account_kind;
 use plan::model::{Credential, KeptObject, KeptObjects};
 use plan::routing::index::TunnelSource;
 use plan::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
@@ -107,7 +108,7 @@ impl Check {
         let lease = leader::annotations(&self.client, &self.server, &self.operator().lease).await.ok();
         let kept =
             lease.as_ref().map(|annotations| KeptObjects::of(self.operator().lease.clone(), annotations));
-        let mut checked_accounts = BTreeSet::new();
+        let (mut checked_accounts, mut existing) = (BTreeSet::new(), Vec::new());
         let default_tunnel = default.map(|flags| DefaultTunnel { name: &flags.name, lease: lease.as_ref() });
         let default_id = default_tunnel.and_then(DefaultTunnel::recorded_id);
         let used = &UsedTunnels::of(&self.snapshot, default_tunnel.map(|tunnel| tunnel.name), default_id);
@@ -149,22 +150,34 @@ impl Check {
                 };
                 let own = Vec::from_iter(kept.iter().flat_map(KeptObjects::iter).filter(is_own));
                 let read = async |list: &_| check.objects_of(list).await;
-                kept::check(report, own, &Vec::from_iter(resources.values()), read).await;
+                existing.extend(kept::existing(own, &Vec::from_iter(resources.values()), read).await);
             }
         }
-        if kept.is_none() && !checked_accounts.is_empty() {
-            report.add(Verdict::Skipped, kept::SUBJECT, "cannot read the operator's Lease, which lists them");
+        if !checked_accounts.is_empty() {
+            kept::report(report, &existing, kept.as_ref());
         }
         if let Some(name) = default_account {
             let problem =
                 format!("CloudflareAccount {name} is not found; create it, or correct cloudflare.accountRef");
             report.add(Verdict::Failed, DEFAULT_TUNNEL, problem);
         }
-        if report.lines.len() == before {
+        if report.lines.len() > before {
+            report.add(Verdict::Skipped, "Writes", WRITES);
+        } else {
+            self.without_tokens(report);
+        }
+    }
+
+    fn without_tokens(&self, report: &mut Report) {
+        if self.snapshot.unread.contains_key(account_kind()) {
+            report.add(
+                Verdict::Skipped,
+                "Tokens",
+                "not checked, because the CloudflareAccounts could not be listed",
+            );
+        } else {
             let advice = "none found; create a CloudflareAccount, or configure the default tunnel";
             report.add(Verdict::Warning, "Tokens", advice);
-        } else {
-            report.add(Verdict::Skipped, "Writes", WRITES);
         }
     }
 

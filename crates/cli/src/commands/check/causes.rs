@@ -65,7 +65,8 @@ pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: 
             doubtful.add(kind, key, warning.to_owned(), 0);
         }
     }
-    if failing.is_empty() {
+    let is_complete = kinds::KINDS.iter().all(|kind| !snapshot.unread.contains_key(kind.name));
+    if failing.is_empty() && is_complete {
         report.add(Verdict::Passed, "Resources", format!("none of {} is failing", resources.len()));
     }
     doubtful.report(report, Verdict::Warning);

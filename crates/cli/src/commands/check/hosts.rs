@@ -25,7 +25,7 @@ pub(super) struct Hosts {
     unread: Vec<String>,
     /// What the token may not read there, although no manifest needs that.
     skipped: Option<String>,
-    /// What the hosts were followed with, if Cloudflare was asked.
+    /// What the hosts were followed with, if they may be visited.
     compared: Option<(Facts, Live)>,
 }
 
@@ -36,11 +36,7 @@ impl Check {
         // The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
         let declared = Declared { connections: report.connections.clone(), ..trace::declared(snapshot) };
         if !asks_cloudflare {
-            let facts = declared.into_facts();
-            return Hosts {
-                all: facts.names().map(|name| follow(&facts, name, None)).collect(),
-                ..Hosts::default()
-            };
+            return Hosts { compared: None, ..Hosts::without_cloudflare(declared) };
         }
         let mut facts = Declared { checked: Arc::default(), ..declared }.into_facts();
         let (cluster, config) = (self.client.clone(), &self.operator().config);
@@ -61,6 +57,13 @@ impl Check {
 }
 
 impl Hosts {
+    /// Follows every host through what the cluster knows.
+    pub(super) fn without_cloudflare(declared: Declared) -> Self {
+        let facts = declared.into_facts();
+        let all = facts.names().map(|name| follow(&facts, name, None)).collect();
+        Self { all, compared: Some((facts, Live::default())), ..Self::default() }
+    }
+
     pub(super) fn targets(&self) -> Option<Targets<'_>> {
         self.compared.as_ref().map(|(facts, live)| Targets { facts, live })
     }
@@ -127,7 +130,7 @@ impl Hosts {
         failing.report(report, Verdict::Failed);
     }
 
-    fn report_down(&self, report: &mut Report, is_complete: bool) {
+    pub(super) fn report_down(&self, report: &mut Report, is_complete: bool) {
         let (count, down) =
             (self.all.len(), Vec::from_iter(self.all.iter().filter(|host| !host.down.is_empty())));
         let Some(first) = down.first() else {

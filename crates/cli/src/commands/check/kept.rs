@@ -3,23 +3,23 @@
 use cf_api::error::Class;
 use kinds::names::DELETION_POLICY;
 use kinds::{Kind, Resource};
+use plan::limits::KEPT_OBJECTS_MAX;
 use plan::model::kept_objects::Cause;
-use plan::model::{KeptObject, ReadFault};
+use plan::model::{KeptObject, KeptObjects, ReadFault};
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::report::{Report, Verdict};
 
 /// The subject of the lines in the report.
-pub(super) const SUBJECT: &str = "Kept objects";
+const SUBJECT: &str = "Kept objects";
 
-/// Reports the kept objects of one account that still exist, and that no resource has taken.
-pub(super) async fn check(
-    report: &mut Report,
-    mut open: Vec<&KeptObject>,
+/// Returns the kept objects of one account that may still exist, and that no resource has taken.
+pub(super) async fn existing<'k>(
+    mut open: Vec<&'k KeptObject>,
     resources: &[&(&Kind, Resource)],
     read: impl AsyncFn(&[ObjectList]) -> Result<Vec<Value>, ReadFault>,
-) {
+) -> Vec<&'k KeptObject> {
     let is_open = |kept: &&KeptObject| {
         let mut own = resources.iter().filter(|(kind, _)| kind.name == kept.kind);
         kept.cause == Cause::NamespaceDeleted
@@ -32,6 +32,7 @@ pub(super) async fn check(
         (&one.kind, &one.parent, &one.zone, &one.partition)
             == (&other.kind, &other.parent, &other.zone, &other.partition)
     };
+    let mut existing = Vec::new();
     for group in open.chunk_by(same_list) {
         let Some(kind) = kinds::kind(&group[0].kind) else { continue };
         let listed = read(&ObjectList::of_kept(kind, group[0])).await;
@@ -42,17 +43,41 @@ pub(super) async fn check(
                 Err(ReadFault::Cause(_)) => true,
             };
             if may_exist {
-                report.add(Verdict::Warning, SUBJECT, warning(kept));
+                existing.push(*kept);
             }
         }
     }
+    existing
 }
 
-fn warning(KeptObject { kind, namespace, name, id, at, .. }: &KeptObject) -> String {
-    let first = if kind == "R2Bucket" { "; a bucket must be emptied first" } else { "" };
-    format!(
-        "kflare kept the object {id} of {kind} {namespace}/{name} at {at}, when its Namespace was deleted; to get it back, \
-         apply the manifest again in that namespace; to destroy it, apply it with {DELETION_POLICY}: delete and then delete \
-         it, or delete the object in the dashboard{first}"
-    )
+/// Adds one line for each object, and then the advice for all.
+pub(super) fn report(report: &mut Report, existing: &[&KeptObject], all: Option<&KeptObjects>) {
+    let Some(all) = all else {
+        report.add(Verdict::Skipped, SUBJECT, "cannot read the operator's Lease, which lists them");
+        return;
+    };
+    for KeptObject { kind, namespace, name, id, at, .. } in existing {
+        report.add(
+            Verdict::Warning,
+            SUBJECT,
+            format!("{kind} {namespace}/{name}, {id}, {}", at.strftime("%F")),
+        );
+    }
+    if !existing.is_empty() {
+        let has_bucket = existing.iter().any(|kept| kept.kind == "R2Bucket");
+        let first = if has_bucket { "; a bucket must be emptied first" } else { "" };
+        let advice = format!(
+            "{} stayed in Cloudflare when a Namespace was deleted; to get one back, apply its manifest again in that namespace; \
+             to destroy it, apply it with {DELETION_POLICY}: delete and then delete it, or delete it in the dashboard{first}",
+            existing.len()
+        );
+        report.add(Verdict::Warning, SUBJECT, advice);
+    }
+    if all.iter().count() >= KEPT_OBJECTS_MAX {
+        let warning = format!(
+            "kflare remembers only {KEPT_OBJECTS_MAX}, and has reached that limit, so Cloudflare may have more; look for \
+             older ones in the dashboard"
+        );
+        report.add(Verdict::Warning, SUBJECT, warning);
+    }
 }

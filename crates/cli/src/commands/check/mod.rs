@@ -52,10 +52,12 @@ use self::token::TokenCheck;
 use self::visit::Visits;
 use crate::cloudflare::calls::Calls;
 use crate::cloudflare::replay::Replay;
-use crate::cluster::{ClusterError, EVENT, Installation, JUST_STARTED, Secrets, Snapshot};
+use crate::cluster::{
+    ClusterError, EVENT, Installation, JUST_STARTED, NAME_YOUR_NAMESPACE, Secrets, Snapshot,
+};
 use crate::flags::cloudflare_url;
-use crate::manifest;
 use crate::output::{Format, Page, Progress, ProgressHandle, format, terminal};
+use crate::{manifest, trace};
 
 const ZONE: &str = "Zone";
 
@@ -184,7 +186,12 @@ impl Check {
         causes::of_frozen_accounts(&mut report, &snapshot);
         // The dry run for drift and the comparison of hosts make many of the same reads.
         let cloudflare = Replay::default().over(cloudflare);
-        Self { client, server, cloudflare, has_url, snapshot, visits }.all(&mut report).await;
+        let check = Self { client, server, cloudflare, has_url, snapshot, visits };
+        if check.snapshot.is_confined() {
+            check.own_hosts(&mut report).await;
+        } else {
+            check.all(&mut report).await;
+        }
         Ok(report)
     }
 
@@ -194,6 +201,9 @@ impl Check {
 
     async fn all(&self, report: &mut Report) {
         let snapshot = &self.snapshot;
+        if snapshot.forbidden_routes().is_some() {
+            report.add(Verdict::Skipped, "Your hosts", NAME_YOUR_NAMESPACE);
+        }
         let (resources, installed) = self.crds(report).await;
         self.operator_pods(report).await;
         self.roles(report, &installed, &resources).await;
@@ -249,6 +259,24 @@ impl Check {
         for note in self.operator().notes().skip(usize::from(is_named)) {
             report.add(Verdict::Skipped, "Environment", note);
         }
+    }
+
+    /// Checks what a user can who may read only their own namespaces.
+    async fn own_hosts(&self, report: &mut Report) {
+        let (snapshot, place) = (&self.snapshot, self.snapshot.own_place());
+        let why = format!("not checked, because you may read only {place}");
+        let mut hosts = Hosts::without_cloudflare(trace::declared(snapshot));
+        if let Some(visits) = self.visits.as_ref().filter(|visits| !visits.hosts.is_empty()) {
+            report.add(Verdict::Skipped, "Installation", why);
+            // The namespace may have the previews of others too.
+            hosts.all.retain(|host| visits.hosts.contains(&host.name));
+        } else {
+            let advice =
+                "ask for the cluster role view, or test one of your hosts with `kflare check --visit HOST`";
+            report.add(Verdict::Failed, "Installation", format!("{why}; {advice}"));
+        }
+        hosts.report_down(report, false);
+        self.visit(report, &hosts).await;
     }
 
     async fn visit(&self, report: &mut Report, hosts: &Hosts) {

@@ -111,6 +111,8 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
         operator,
         host_check,
         unread,
+        own_namespaces: snapshot.own_namespaces.iter().cloned().collect(),
+        needs_namespace: snapshot.forbidden_routes().is_some() && !snapshot.is_confined(),
         tree,
         hosts,
         other_tunnels,

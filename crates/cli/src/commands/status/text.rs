@@ -6,6 +6,7 @@ use kinds::listing::abridged;
 use plan::model::message::listed;
 use plan::trace::{Access, Health, Host, Link, State, Step, Trace};
 
+use crate::cluster::NAME_YOUR_NAMESPACE;
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
 use crate::trace::causes::{self, Affected, Cause};
 use crate::trace::report::{Node, Report, words};
@@ -195,10 +196,18 @@ impl Text {
     }
 
     fn unread(&mut self, report: &Report) {
-        if let Some(error) = report.unread.values().next() {
+        let Some(error) = report.unread.values().next() else { return };
+        self.0.heading("The status is incomplete");
+        if report.own_namespaces.is_empty() {
             let kinds = listed(&Vec::from_iter(report.unread.keys().map(ToString::to_string)));
-            self.0.heading("The status is incomplete");
             self.line("", &format!("cannot read {kinds}"), &State::Unknown.because(error));
+        } else {
+            let subject = format!("you may read only namespace {}", report.own_namespaces.join(" and "));
+            let advice = "`kflare check --visit HOST` shows what a visitor gets";
+            self.line("", &subject, &State::Unknown.because(advice));
+        }
+        if report.needs_namespace {
+            self.line("", NAME_YOUR_NAMESPACE, &State::Unchecked.because(""));
         }
     }
 

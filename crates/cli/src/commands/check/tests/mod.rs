@@ -3,6 +3,7 @@
 pub(crate) mod job;
 mod kept;
 mod lists;
+mod own_namespace;
 mod permissions;
 mod unneeded;
 mod unread;
@@ -60,6 +61,14 @@ async fn report_of(world: &World) -> Report {
 /// Returns the number of failures, and the output.
 pub(crate) async fn checked(world: &World) -> (usize, String) {
     let report = report_of(world).await;
+    (report.failures(), report.render(UNWRAPPED))
+}
+
+/// The same with the settings of the operator's Deployment.
+pub(crate) async fn checked_as_deployed(world: &World) -> (usize, String) {
+    let (client, cloudflare, _) = world.ways();
+    let operator = Installation::find(&client, "", &flags(""), Secrets::Read).await.unwrap();
+    let report = Check::run(client, String::new(), (cloudflare, true), operator, None).await.unwrap();
     (report.failures(), report.render(UNWRAPPED))
 }
 

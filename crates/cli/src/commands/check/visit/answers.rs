@@ -158,7 +158,10 @@ pub(super) async fn visit(
         // A redirect from a protected path to a public one may come from the application itself.
         if verdict == Verdict::Passed
             && answer != Answer::StoppedByAccess
-            && !matches!(promise_at(first), Promise::Public | Promise::PublicWithExceptions)
+            && !matches!(
+                promise_at(first),
+                Promise::Public | Promise::PublicHere | Promise::PublicWithExceptions
+            )
         {
             (verdict, text) = (Verdict::Warning, format!("{text}, but {NOT_STOPPED}"));
         }
@@ -223,6 +226,10 @@ impl Chain {
                 Skipped,
                 "unknown, because Access stops this machine, but a policy lets other visitors in without a login",
             ),
+            (Answer::StoppedByAccess, Promise::PublicHere) => (
+                Warning,
+                "Access asks for a login that your namespace does not have; another application covers the host",
+            ),
             (Answer::StoppedByAccess, _) => {
                 (Passed, "Access stops strangers; nothing behind the login was tested")
             }
@@ -232,10 +239,10 @@ impl Chain {
                 (Skipped, "unknown, because the error may come from leaving out the redirect's query")
             }
             (Answer::ServerError, _) => (Failed, server_error(head)),
-            (Answer::FromCache, Promise::Public | Promise::PublicWithExceptions) => {
+            (Answer::FromCache, Promise::Public | Promise::PublicHere | Promise::PublicWithExceptions) => {
                 (Skipped, "unknown, because Cloudflare's cache answers")
             }
-            (Answer::GotIn, Promise::Public | Promise::PublicWithExceptions) => {
+            (Answer::GotIn, Promise::Public | Promise::PublicHere | Promise::PublicWithExceptions) => {
                 (Passed, "the request gets in")
             }
             (Answer::FromCache | Answer::GotIn, Promise::Login) => (
@@ -249,10 +256,13 @@ impl Chain {
             ),
             (Answer::FromCache | Answer::GotIn, Promise::Unknown) => (
                 Skipped,
-                "unknown, because the request gets in, but the cluster does not have the login or all its policies",
+                "unknown, because the request gets in, but kflare cannot see the login or all its policies",
             ),
             (Answer::Redirect(Some(target)), _) => return self.judge_redirect(target, promise),
-            (Answer::Redirect(None) | Answer::Other, Promise::Public | Promise::PublicWithExceptions) => (
+            (
+                Answer::Redirect(None) | Answer::Other,
+                Promise::Public | Promise::PublicHere | Promise::PublicWithExceptions,
+            ) => (
                 Skipped,
                 "unknown, because the application, a WAF rule, a rate limit or a missing route may give this status",
             ),
@@ -278,11 +288,11 @@ impl Chain {
         }
         match promise {
             // The visit has ended on the host itself, so it has not seen where the redirects lead.
-            Promise::Public | Promise::PublicWithExceptions if self.is_own(target) => (
+            Promise::Public | Promise::PublicHere | Promise::PublicWithExceptions if self.is_own(target) => (
                 Verdict::Skipped,
                 format!("unknown, because it redirects to {to} with a query, or too often"),
             ),
-            Promise::Public | Promise::PublicWithExceptions => {
+            Promise::Public | Promise::PublicHere | Promise::PublicWithExceptions => {
                 (Verdict::Passed, format!("it redirects to {to}"))
             }
             // Redirect rules come before Access.

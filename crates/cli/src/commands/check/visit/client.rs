@@ -83,7 +83,7 @@ impl Client {
         Ok(Self::of_cloudflare(transport::client_builder, resolver, Matcher::from_env())?)
     }
 
-    pub(super) fn of_sandbox(transport: Transport) -> Self {
+    pub(in crate::commands::check) fn of_sandbox(transport: Transport) -> Self {
         Self { edge: Edge::Sandbox(transport), next_start: Mutex::default() }
     }
 

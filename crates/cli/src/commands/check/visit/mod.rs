@@ -81,10 +81,15 @@ impl Visits {
         let hosts = if is_named { named } else { targets.facts.names().collect() };
         let (mut urls, mut skipped) = (Vec::new(), BTreeMap::<Skip, usize>::new());
         for host in hosts {
-            let found =
-                targets.of(host).and_then(|target| Ok((target, root_url(host).ok_or(Skip::NotProxied)?)));
+            let found = if is_named { targets.of_named(host) } else { targets.of(host) };
+            let found = found.and_then(|target| Ok((target, root_url(host).ok_or(Skip::NotProxied)?)));
             let (target, root) = match found {
                 Ok(found) => found,
+                Err(Skip::Unread) if is_named && targets.facts.is_confined() => {
+                    let why = "no route that you may read names it; check the name and --namespace";
+                    report.add(Verdict::Failed, SUBJECT, format!("{host} gets no request: {why}"));
+                    continue;
+                }
                 Err(skip) if is_named => {
                     let verdict = if [Skip::Unread, Skip::SiteAddress].contains(&skip) {
                         Verdict::Skipped

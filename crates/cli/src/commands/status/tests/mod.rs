@@ -60,6 +60,10 @@ pub(crate) fn traced(snapshot: &Snapshot, url: &str) -> anyhow::Result<String> {
     Ok(text::render(&report(snapshot, Some(&Request::parse(url)?))?, true, Page::plain(usize::MAX)))
 }
 
+pub(crate) fn overview_of(snapshot: &Snapshot) -> String {
+    text::render(&report(snapshot, None).unwrap(), false, Page::plain(usize::MAX))
+}
+
 fn ingress(name: &str, service: &str, port: u16) -> String {
     let path = json!({"path": "/", "pathType": "Prefix", "backend": {"service": {"name": service, "port": {"number": port}}}});
     let rule = json!({"host": format!("{name}.example.com"), "http": {"paths": [path]}});
