@@ -19,6 +19,7 @@ use kinds::table::Paging;
 use plan::model::{CredId, ReadFault, unexpected_response};
 use serde_json::Value;
 
+use crate::cloudflare::budgets::Budgets;
 use crate::cloudflare::transport::Transport;
 use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
 use crate::config::Config;
@@ -50,12 +51,13 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Creates a client that refuses every write.
+    /// Creates a client that refuses every write. It has a budget of its own, with the limit of `config`.
     #[must_use]
     pub fn new(transport: Transport, secret: Secret, config: &Config) -> Self {
         let (clock, timeout) = (Arc::clone(&config.clock), config.timings.cloudflare_request);
         let cloudflare = Cloudflare::new(transport, clock, Arc::default(), timeout, Lease::unneeded());
         let cred = CredId::new(&Key::default(), "");
+        let cloudflare = cloudflare.with_budgets(Arc::new(Budgets::new(config.budgets.limit_of(&cred))));
         let (cloudflare, timeout) = (cloudflare.read_only(true).impatient(), config.reconcile_timeout);
         Self { cloudflare, secret, cred, timeout, patience: Duration::MAX, on_long_wait: Box::new(|_| {}) }
     }

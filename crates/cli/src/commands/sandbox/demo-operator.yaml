@@ -23,3 +23,4 @@ spec:
             - "--controllers=resources,ingress,connector,gateway"
             - "--owner-id=$OWNER"
             - "--registry-zone=$ZONE"
+            - "--cloudflare-rate-limit=0"

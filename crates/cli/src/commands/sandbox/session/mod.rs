@@ -57,15 +57,11 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
         manifests = setup::samples(is_demo)?;
     }
     let mut options = options(arguments.seed);
-    options.switches.zone_status_active = is_demo;
     let lease = kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE);
-    let registry = arguments.registry.config(lease.clone());
+    let registry = arguments.registry.config(lease);
     options.operator.registry = registry.filter(|it| !it.owner.is_empty());
     if is_demo {
-        let registry = options.operator.registry.get_or_insert_with(|| demo_registry(lease));
-        manifests.extend(setup::demo_operator(registry)?);
-        // With the registry, the samples need more calls than kflare's own limit allows in one burst.
-        options.operator.rate_limit = Some(0);
+        manifests.extend(configure_demo(&mut options)?);
     }
     let mut world = {
         let progress = Progress::begin("starting the simulated APIs");
@@ -125,7 +121,16 @@ pub(crate) fn options(seed: u64) -> Options {
     }
 }
 
-fn demo_registry(lease: kinds::Key) -> RegistryConfig {
+/// Gives the demo its settings, and returns the Deployment from which the commands read the same.
+fn configure_demo(options: &mut Options) -> anyhow::Result<Vec<Manifest>> {
+    options.switches.zone_status_active = true;
+    // The samples need more calls than kflare's own limit allows in one burst, both in the operator and in `kflare check`.
+    options.operator.rate_limit = Some(0);
+    setup::demo_operator(options.operator.registry.get_or_insert_with(demo_registry))
+}
+
+fn demo_registry() -> RegistryConfig {
+    let lease = kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE);
     let (owner, zone) = ("demo".to_owned(), "example.com".to_owned());
     RegistryConfig { owner, zone, name: None, priority: 0, fails_over: false, lease }
 }

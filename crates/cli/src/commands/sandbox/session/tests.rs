@@ -355,3 +355,30 @@ fn only_what_kflare_needs_stops_the_sandbox_and_a_route_that_is_left_out_is_name
     assert!(error.contains("DNSRecord app/www is left out, because SOPS has encrypted it"), "{error}");
     assert!(load(&OWN.replace("stringData", "data")).unwrap_err().contains("is not base64"));
 }
+
+/// The time is virtual, so it counts only what the commands wait for.
+#[test]
+fn the_commands_that_the_demo_suggests_wait_for_nothing() {
+    use crate::commands::{check, status};
+
+    let ran = simulate(async {
+        let (mut manifests, mut options) = (setup::samples(true).unwrap(), options(1));
+        manifests.extend(configure_demo(&mut options).unwrap());
+        let mut world = World::starting_at(operator::clock::now(), options).unwrap();
+        setup::load(&world, &mut manifests, (Plan::Free, true), &Progress::begin("")).unwrap();
+        world.start();
+        for _ in 0..3 {
+            world.advance(Duration::from_secs(20)).await;
+            Connectors::default().follow(&world);
+        }
+        let since = Instant::now();
+        let hosts = status::tests::overview_of(&status::tests::read(&world, world.ways().0).await);
+        let (_, checked) = check::tests::checked_as_deployed(&world).await;
+        assert!(
+            hosts.contains("shop.example.com") && checked.contains("the token is active"),
+            "{hosts}{checked}"
+        );
+        assert!(since.elapsed() < Duration::from_secs(1), "{:?}", since.elapsed());
+    });
+    ran.unwrap();
+}
