@@ -81,11 +81,7 @@ impl<'e> Edit<'e> {
         let places = &old.places() | &new.places();
         for place in &places {
             let Some(was) = old.at(place, None) else { continue };
-            let Some(mut will) = new.at(place, was.server.object.as_ref()) else { continue };
-            let has_lost_worker = will.gets == Gets::Answer && was.server.is_worker && !will.server.is_worker;
-            if (will.gets == Gets::Unknown || has_lost_worker) && self.keeps_its_way(host, place, &was) {
-                (will.gets, will.server.is_worker) = (Gets::Answer, was.server.is_worker);
-            }
+            let Some(will) = self.visit_after(&new, host, place, &was) else { continue };
             is_retained |= of_host.is_dropped
                 && [was.gets, will.gets] == [Gets::Answer; 2]
                 && was.server.is_wildcard == will.server.is_wildcard;
@@ -111,9 +107,7 @@ impl<'e> Edit<'e> {
                         continue;
                     }
                 };
-                // Closing an address of a site leaves its other hosts as they are, but a login there has users who notice.
-                let had_users = was.entry != Entry::Public && will.gets == Gets::Answer;
-                if effect == Effect::Withdrawn && self.before.facts.is_site_address(host) && !had_users {
+                if effect == Effect::Withdrawn && self.closes_address(host, &was, &will) {
                     continue;
                 }
                 let former_host = match effect {
@@ -143,6 +137,21 @@ impl<'e> Edit<'e> {
             view.retained.push(host.to_owned());
         }
         view.changes.extend(with_paths(changes, &noticed, failing));
+    }
+
+    /// Follows a request after the edit, also on a way that Cloudflare keeps without a manifest.
+    fn visit_after(self, new: &Visits<'_>, host: &'e str, place: &Place, was: &Visit) -> Option<Visit> {
+        let mut will = new.at(place, was.server.object.as_ref())?;
+        let has_lost_worker = will.gets == Gets::Answer && was.server.is_worker && !will.server.is_worker;
+        if (will.gets == Gets::Unknown || has_lost_worker) && self.keeps_its_way(host, place, was) {
+            (will.gets, will.server.is_worker) = (Gets::Answer, was.server.is_worker);
+        }
+        Some(will)
+    }
+
+    /// Closing an address of a site leaves its other hosts as they are, but a login there has users who notice.
+    fn closes_address(self, host: &str, was: &Visit, will: &Visit) -> bool {
+        self.before.facts.is_site_address(host) && (was.entry == Entry::Public || will.gets != Gets::Answer)
     }
 
     /// Whether a host loses its CustomHostname, but neither its object in Cloudflare nor a rule.
