@@ -10,6 +10,7 @@ use harness::scenario::simulate;
 use harness::world::{Options, World};
 use http::{Method, Request};
 use operator::cloudflare::transport::Transport;
+use operator::telemetry::log;
 use operator::{Config, Operator};
 use sandbox::fault::{Fault, Target};
 use serde_json::{Value, json};
@@ -362,10 +363,8 @@ impl io::Write for Lines {
 fn the_log_names_the_request_whose_refusal_the_condition_tells() {
     let lines = Lines::default();
     let writer = lines.clone();
-    // As long as there is one subscriber alone, tracing asks whichever thread comes to a line first whether it has any.
-    let _second = tracing::Dispatch::new(tracing::subscriber::NoSubscriber::default());
-    let subscriber = tracing_subscriber::fmt().with_ansi(false).with_writer(move || writer.clone()).finish();
-    let message = tracing::subscriber::with_default(subscriber, || {
+    let logger = log::to(log::Level::Info, log::Format::Text, move || writer.clone());
+    let message = tracing::dispatcher::with_default(&logger, || {
         simulate(async {
             let mut world = world_with(&[zone(), record("www")]).await;
             world.cloudflare.faults().arm(Fault::ResetBeforeCommit, Target::default(), 0, 1);

@@ -33,9 +33,6 @@ impl io::Write for Log {
 pub(super) fn watched<T>(work: impl FnOnce() -> T) -> (T, bool) {
     let read = Log::default();
     let lines = read.clone();
-    // As long as there is one subscriber alone, tracing asks whichever thread comes to a line first whether it has any,
-    // and remembers the answer for all.
-    let _second = tracing::Dispatch::new(tracing::subscriber::NoSubscriber::default());
     let dispatch = log::to(log::Level::Trace, log::Format::Json, move || lines.clone());
     let result = tracing::dispatcher::with_default(&dispatch, work);
     (result, read.shown.load(Ordering::Relaxed))

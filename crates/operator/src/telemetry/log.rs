@@ -2,8 +2,10 @@
 
 use std::io::{self, Write};
 use std::str::FromStr;
+use std::sync::LazyLock;
 
 use tracing::Dispatch;
+use tracing::subscriber::NoSubscriber;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::time::{FormatTime, SystemTime};
@@ -147,12 +149,16 @@ pub fn begin_with(level: Level, format: Format, time: Time) {
     let _ = logger(level, format, time, io::stderr).try_init();
 }
 
-/// Builds a logger that writes to the writers returned by `sink`.
+/// Builds a logger for one thread, which writes to the writers returned by `sink`.
 pub fn to<S: Write + 'static>(
     level: Level,
     format: Format,
     sink: impl Fn() -> S + Send + Sync + 'static,
 ) -> Dispatch {
+    // While only one subscriber exists, tracing asks the first thread that reaches a log line whether it has one, and
+    // remembers the answer for all threads.
+    static SECOND: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(NoSubscriber::default()));
+    LazyLock::force(&SECOND);
     logger(level, format, Time::Text, sink)
 }
 

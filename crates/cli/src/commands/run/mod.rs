@@ -206,11 +206,9 @@ mod tests {
         };
         let warned = Warned::default();
         let lines = warned.clone();
-        let subscriber =
-            tracing_subscriber::fmt().with_ansi(false).with_writer(move || lines.clone()).finish();
-        let namespace = tracing::subscriber::with_default(subscriber, || {
-            lease_namespace(&arguments, "default", is_in_pod)
-        });
+        let logger = log::to(log::Level::Info, log::Format::Text, move || lines.clone());
+        let namespace =
+            tracing::dispatcher::with_default(&logger, || lease_namespace(&arguments, "default", is_in_pod));
         (namespace, warned.0.load(Ordering::Relaxed))
     }
 

@@ -63,8 +63,6 @@ impl io::Write for Lines {
 pub(crate) fn logged<T>(level: Level, format: Format, work: impl FnOnce() -> T) -> (T, String) {
     let lines = Lines::default();
     let writer = lines.clone();
-    // As long as there is one subscriber alone, tracing asks whichever thread comes to a line first whether it has any.
-    let _second = tracing::Dispatch::new(tracing::subscriber::NoSubscriber::default());
     let done = tracing::dispatcher::with_default(&log::to(level, format, move || writer.clone()), work);
     let log = String::from_utf8(lines.0.lock().unwrap().clone()).expect("a log is text");
     (done, log)
