@@ -4,8 +4,8 @@
 
 # plan ARGUMENTS...: fails if the plan fails or is blocked.
 plan() { "$KFLARE" plan --cloudflare-api-url "$cloudflare_url" "$@" || [ $? -eq 2 ]; }
-# The number of reads depends on which of them overlap in time.
-without_locations() { grep -v '^Note: ' | sed -E 's/^(. [A-Za-z]+ [^ ]+)  .*/\1/; s/ Planning took .*//'; }
+# A long location moves to a line of its own, so the lines are joined first.
+without_locations() { sed '/^Note: /,$d' | tr -s ' \n' ' ' | sed -E 's/ \([^ ]+\.(yaml|yml|json)(:[0-9]+)?\)//g'; }
 
 # The plan for the files must equal the plan for the objects that the API server makes of them.
 plan_reads_what_kubectl_reads() {
@@ -37,7 +37,7 @@ exported_zone_is_adopted_without_a_write() {
     CLOUDFLARE_API_TOKEN=$token "$KFLARE" export --cloudflare-api-url "$cloudflare_url" --account-id "$account" --account-ref main \
         --zone example.org -o "$directory" 2>"$scratch/summary" || fail "kflare export: $(cat "$scratch/summary")"
     PATH=$(dirname "$(command -v "$KUBECTL")"):$PATH plan -k "$directory" >"$scratch/plan" || fail "the plan is blocked: $(cat "$scratch/plan")"
-    grep -q '^Plan: 0 to create, 0 to change, 0 to delete, 11 to adopt\.' "$scratch/plan" || fail "expected 11 adoptions: $(cat "$scratch/plan")"
+    grep -q '^Plan: 11 resources to adopt\. 0 writes to Cloudflare\.' "$scratch/plan" || fail "expected 11 adoptions: $(cat "$scratch/plan")"
     quietly apply -k "$directory"
     ready cloudflare -A --all
     quietly delete -k "$directory"

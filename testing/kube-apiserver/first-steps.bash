@@ -156,7 +156,7 @@ quick_start_ends_at_a_login() {
     holds "after the quick start, the host refuses a request without an Access token"
     follow "$QUICK_START" '^## Add a login method' '^## '
     product_has access-identity-provider '{"type": "onetimepin"}' >/dev/null || fail "the account has no login method"
-    eventually "kflare plan --all finds the operator and no change" finds_the_operator plan --all
+    eventually "kflare plan --all finds the operator and no change" finds_the_operator plan --all --verbose
     # A plan that left out the default tunnel would find no change either.
     kflare plan --url https://blog.example.com/ >"$scratch/trace.log" 2>&1 || fail "kflare plan --url"
     grep -q 'behind Access' "$scratch/trace.log" || fail "kflare plan does not see the Ingress"

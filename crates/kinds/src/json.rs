@@ -87,7 +87,9 @@ pub(crate) fn without_nulls(value: Value) -> Value {
     members.into_iter().filter(|(_, it)| !it.is_null()).map(|(name, it)| (name, without_nulls(it))).collect()
 }
 
-pub(crate) fn without(object: &Value, names: &[&str]) -> Value {
+/// Copies an object without these members.
+#[must_use]
+pub fn without(object: &Value, names: &[&str]) -> Value {
     let members =
         object.as_object().into_iter().flatten().filter(|(name, _)| !names.contains(&name.as_str()));
     members.map(|(name, value)| (name.clone(), value.clone())).collect()

@@ -18,6 +18,7 @@ mod reason_macro;
 pub mod resource;
 pub mod retry;
 pub mod secret_input;
+pub mod spec_form;
 pub mod spelling;
 pub mod table;
 pub mod upload;

@@ -5,7 +5,7 @@ use std::io::{self, IsTerminal};
 use super::terminal::{self, Tone, harmless, width};
 
 /// The widest line. Longer ones are hard to read, also in a log or a wide terminal.
-const COLUMNS_MAX: usize = 100;
+pub(crate) const COLUMNS_MAX: usize = 100;
 
 /// More messages than these with one reason probably differ only in names, and would bury the other lines.
 pub(crate) const MESSAGES_SHOWN: usize = 5;

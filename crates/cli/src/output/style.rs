@@ -10,7 +10,7 @@ const CONTEXT: usize = 2;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Style {
     pub(crate) colour: bool,
-    /// Also show API requests and unchanged resources.
+    /// Also show tables, API requests and unchanged resources.
     pub(crate) verbose: bool,
     /// The terminal's width, if the output is a terminal.
     pub(crate) columns: Option<usize>,

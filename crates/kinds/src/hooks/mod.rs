@@ -35,7 +35,7 @@ pub(crate) mod load_balancer_monitor;
 pub(crate) mod load_balancer_pool;
 pub(crate) mod logpush_job;
 pub mod managed_transform;
-mod nested;
+pub(crate) mod nested;
 pub(crate) mod notification_policy;
 pub(crate) mod notification_webhook;
 mod overrides;

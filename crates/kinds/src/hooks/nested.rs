@@ -123,7 +123,7 @@ pub(super) fn spec(mut fields: Value, export: &Export<'_>) -> Value {
 }
 
 /// The names of a nested reference and of the ID beside it.
-pub(super) fn names(reference: &Reference) -> (&'static str, &'static str) {
+pub(crate) fn names(reference: &Reference) -> (&'static str, &'static str) {
     (reference.field.rsplit('.').next().unwrap_or_default(), reference.by_id.unwrap_or_default())
 }
 

@@ -13,7 +13,7 @@ use plan::model::{MemberId, Part, Request, Write};
 use plan::routing::index::{Index, TunnelSource};
 use plan::routing::model::DefaultTunnelAccess;
 use plan::trace::live::Live;
-use plan::trace::{Edit, Facts, Moment, VisitorsView, split_by_cause};
+use plan::trace::{Edit, Facts, Host, Moment, VisitorsView, follow_live, split_by_cause};
 use tokio::time::timeout;
 
 use super::read_only::{self, Count};
@@ -53,7 +53,7 @@ pub struct Ended {
 }
 
 /// What the writes of a dry run change for visitors.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct Visitors {
     /// The hosts whose visitors would notice.
     pub view: VisitorsView,
@@ -65,6 +65,17 @@ pub struct Visitors {
     pub skipped: Option<String>,
     /// Whether anything was asked of Cloudflare for it.
     pub has_read: bool,
+    /// The cluster and Cloudflare after the writes.
+    after: Option<Arc<(Facts, Live)>>,
+}
+
+impl Visitors {
+    /// Follows a host as it is after the writes. Returns `None` if no host was followed.
+    #[must_use]
+    pub fn host_after(&self, name: &str) -> Option<Host> {
+        let (facts, live) = self.after.as_deref()?;
+        Some(follow_live(facts, live, name))
+    }
 }
 
 /// The end of a dry run of the cluster's own manifests, with which the new ones are compared.
@@ -211,7 +222,8 @@ impl Ended {
             None => (edit.view(), VisitorsView::default()),
         };
         let (skipped, has_read) = (live[0].skipped.clone(), self.count.get() > earlier);
-        Visitors { view, anyway, unread, skipped, has_read }
+        let [_, live_after] = live;
+        Visitors { view, anyway, unread, skipped, has_read, after: Some(Arc::new((new, live_after))) }
     }
 }
 

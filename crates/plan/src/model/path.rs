@@ -139,7 +139,8 @@ impl Path {
     }
 
     /// Whether it only takes the other spellings of a protected path.
-    pub(crate) fn is_for_spellings(&self) -> bool {
+    #[must_use]
+    pub fn is_for_spellings(&self) -> bool {
         self.matching == Matching::AnySpelling
     }
 

@@ -23,6 +23,12 @@ pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
     path.map_or(whole, |path| follower.at(path))
 }
 
+/// Follows all paths of a host through what Cloudflare has.
+#[must_use]
+pub fn follow_live(facts: &Facts, live: &Live, name: &str) -> Host {
+    Follower::start(facts, Some(live), name).1
+}
+
 /// Follows single paths of a host, without repeating what all of them share.
 pub(super) struct Follower<'f> {
     facts: &'f Facts,

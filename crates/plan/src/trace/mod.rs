@@ -92,7 +92,7 @@ pub use self::compare::{Comparison, Difference, compare};
 pub use self::destination::{Destination, Destinations};
 pub use self::end::MatchedRule;
 pub use self::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, EVENT, Facts, NAMESPACE, Surroundings};
-pub use self::follow::follow;
+pub use self::follow::{follow, follow_live};
 pub use self::gate::Answer;
 pub use self::health::{awaited, is_in_sync, own_health};
 pub use self::host_check::{HostChecks, shortest_pause};
@@ -107,8 +107,8 @@ pub use self::summary::{HostState, Summary};
 pub use self::targets::{Promise, Skip, Target, Targets, is_public_name};
 pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{
-    Direction, Edit, Effect, Moment, PersonChange, Question, Unjudged, VisitorChange, VisitorsView,
-    split_by_cause,
+    Direction, Edit, Effect, Moment, NAMED_USERS, PersonChange, Question, Unjudged, VisitorChange,
+    VisitorsView, split_by_cause,
 };
 pub use self::zone::zone_health;
 pub use crate::model::finding::{Entry, Step};

@@ -150,7 +150,7 @@ pub struct PlanArguments {
     #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
     pub output: Output,
 
-    /// Also show API requests and unchanged resources
+    /// Also show the tables of rules and records, API requests and unchanged resources
     #[arg(long, short, env = "KFLARE_VERBOSE", value_parser = BoolishValueParser::new())]
     pub verbose: bool,
 

@@ -6,7 +6,7 @@ use super::action::Action;
 use super::finding::Findings;
 
 impl Findings {
-    /// Fails the plan, with a note, for each unconfirmed write that destroys data or more than its own object.
+    /// Fails the plan for each unconfirmed write that destroys data or more than its own object.
     pub(super) fn refuse_data_loss(&mut self) {
         let mut refusals = Vec::new();
         let confirm = format!("if you mean it, first apply {DELETION_POLICY}: delete");
@@ -32,7 +32,6 @@ impl Findings {
         }
         let unread = self.unread.iter().filter(|unread| unread.may_hold_data);
         refusals.extend(unread.map(|unread| format!("the plan cannot judge all data: {}", unread.sentence)));
-        self.is_refused = !refusals.is_empty();
-        self.notes.extend(refusals.iter().map(|refusal| format!("--fail-on-data-loss: {refusal}")));
+        self.refusals = refusals.iter().map(|refusal| format!("--fail-on-data-loss: {refusal}")).collect();
     }
 }

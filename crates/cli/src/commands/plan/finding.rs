@@ -14,6 +14,7 @@ use super::gaps::ForeignRoutes;
 use super::losses::Losses;
 use super::overlay::{Overlay, Unread};
 use super::risks::Risks;
+use super::specs::Specs;
 use super::titles::Titles;
 use super::{notes, phases};
 use crate::cloudflare::TOKEN;
@@ -46,6 +47,10 @@ pub(super) struct Finding {
     /// The name, title or pattern of the Cloudflare object.
     pub(super) name: Option<String>,
     pub(super) actions: Vec<Action>,
+    /// Its specs, if it creates or changes its object.
+    pub(super) specs: Specs,
+    /// The host of an application that kflare keeps for a login annotation.
+    pub(super) login_host: Option<String>,
     /// What Cloudflare deletes together with the object, or in its update.
     pub(super) losses: Losses,
     pub(super) risks: Risks,
@@ -77,6 +82,8 @@ pub(super) struct Findings {
     /// The number of Cloudflare requests that the dry run sent.
     pub(super) reads: usize,
     pub(super) notes: Vec<String>,
+    /// The one among them that every plan of the cluster has.
+    pub(super) routine_note: Option<String>,
     /// The resource of each Cloudflare ID that other objects may refer to.
     pub(super) owners: BTreeMap<String, MemberId>,
     /// Whether a cluster was read. Without one, deletions are unknown.
@@ -87,8 +94,8 @@ pub(super) struct Findings {
     pub(super) visitors: Visitors,
     /// The plan should include Ingresses, but the cluster's Ingresses could not be read.
     pub(super) lacks_routes: bool,
-    /// Whether `--fail-on-data-loss` fails the plan.
-    pub(super) is_refused: bool,
+    /// Why `--fail-on-data-loss` fails the plan.
+    pub(super) refusals: Vec<String>,
     /// Why `--fail-on` fails it.
     pub(super) gate_failures: Vec<String>,
     /// Whether the Ingresses of the default tunnel are left out, because the flags name none.
@@ -152,7 +159,10 @@ impl Finding {
             .and_then(|(kind, after)| notes::doubt(kind, overlay.before.get(member), after))
             .or_else(|| preview.kept.get(member).cloned());
         let policy = overlay.before.get(member).and_then(|before| before.annotation(DELETION_POLICY));
+        let is_login = titles.resource(member).is_some_and(kinds::names::is_login);
         Self {
+            specs: if writes { Specs::of(member, titles) } else { Specs::default() },
+            login_host: is_login.then(|| kinds::names::login_host(&member.key.name).to_owned()),
             member: member.clone(),
             location,
             name,

@@ -43,7 +43,7 @@ pub(super) fn render(findings: &Findings) -> Value {
         "objects": findings.objects.iter().map(object).collect::<Vec<_>>(),
         "apart": findings.apart.iter().map(object).collect::<Vec<_>>(),
         "requests": findings.acts.iter().map(request).collect::<Vec<_>>(),
-        "notes": Vec::from_iter(findings.frozen.iter().chain(&findings.notes)),
+        "notes": Vec::from_iter(findings.frozen.iter().chain(&findings.notes).chain(&findings.refusals)),
         "visitors": super::visitors::json(findings),
     });
     if !findings.phases.is_empty() {

@@ -2,7 +2,7 @@
 //!
 //! It reads the cluster (`preview::inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile
 //! logic on it with and without them (`dry_run`, `judge`), groups the result by resource (`finding`) and by host (`visitors`), and prints it (`text`,
-//! `json`, `markdown`). It sends no request that changes Kubernetes or Cloudflare.
+//! `json`). It sends no request that changes Kubernetes or Cloudflare.
 
 mod action;
 mod allowed;
@@ -10,27 +10,23 @@ mod annotations;
 mod arguments;
 mod attribution;
 mod data_loss;
-mod difference;
 mod dry_run;
 mod exported;
-mod fields;
 mod finding;
 mod gaps;
 mod gate;
 mod json;
 mod judge;
 mod losses;
-mod markdown;
 mod notes;
 mod overlay;
 mod pauses;
-mod people;
-mod phase_table;
 mod phases;
 mod risks;
 mod routing_inputs;
 mod settings;
 pub(crate) mod simulated;
+mod specs;
 #[cfg(test)]
 pub(crate) mod tests;
 mod text;
@@ -56,6 +52,7 @@ use self::dry_run::Planner;
 use self::finding::Findings;
 use self::overlay::{Intent, OverlayError};
 use self::settings::Settings;
+use self::text::markdown;
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::cluster;
@@ -97,7 +94,7 @@ pub(crate) fn execute(arguments: &PlanArguments, calls: &Arc<Calls>) -> anyhow::
 }
 
 fn exit_code(findings: &Findings) -> ExitCode {
-    if findings.fails_for_a_blocker() || findings.is_refused || !findings.gate_failures.is_empty() {
+    if findings.fails_for_a_blocker() || !findings.refusals.is_empty() || !findings.gate_failures.is_empty() {
         ExitCode::from(BLOCKED)
     } else if findings.is_at_rest() {
         ExitCode::SUCCESS
@@ -145,7 +142,7 @@ async fn planned_with(
         || !arguments.url.is_empty()
         || arguments.prune
         || is_for_visitors;
-    let Settings { config, notes, gaps, has_deployment } =
+    let Settings { config, notes, routine_note, gaps, has_deployment } =
         Settings::read(arguments, inventory, is_about_routes).await?;
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
     let question = PlanRequest {
@@ -167,6 +164,7 @@ async fn planned_with(
         error => anyhow::Error::new(error),
     })?;
     findings.notes.extend(notes);
+    findings.routine_note = routine_note;
     findings.notes.extend(config.caller_token.as_ref().and_then(CallerToken::note));
     if arguments.fail_on_data_loss {
         findings.refuse_data_loss();

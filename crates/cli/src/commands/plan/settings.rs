@@ -18,6 +18,8 @@ pub(super) struct Settings {
     pub(super) config: Box<Config>,
     /// They say which operator was found, and where the plan differs from it.
     pub(super) notes: Vec<String>,
+    /// The first of them, if it only names the operator's Deployment.
+    pub(super) routine_note: Option<String>,
     /// Why they may differ from those of the operator that applies the manifests.
     pub(super) gaps: Vec<String>,
     /// Whether the operator's Deployment was found, and its default tunnel is known.
@@ -55,6 +57,11 @@ impl Settings {
             Some(_) => vec![found.summary.replace("--namespace", "--operator-namespace")],
             None => Vec::from_iter(found.variables_note.clone()),
         };
+        let is_routine = found.deployment.is_some()
+            && found.variables_note.is_none()
+            && found.flags.scope.watch_namespaces.iter().all(String::is_empty)
+            && found.flags.scope.watch_selector.as_ref().is_none_or(serde_json::Value::is_null);
+        let routine_note = if is_routine { notes.first().cloned() } else { None };
         notes.extend(
             found
                 .problems
@@ -85,7 +92,7 @@ impl Settings {
                 "it only observes, so the plan shows what it would do without --observe-only".to_owned(),
             );
         }
-        Ok(Self { config, notes, gaps, has_deployment })
+        Ok(Self { config, notes, routine_note, gaps, has_deployment })
     }
 }
 

@@ -19,7 +19,7 @@ pub(super) struct Titles<'p> {
 }
 
 impl<'p> Titles<'p> {
-    fn resource(self, member: &MemberId) -> Option<&'p Resource> {
+    pub(super) fn resource(self, member: &MemberId) -> Option<&'p Resource> {
         self.after.get(member).and_then(Option::as_ref).or_else(|| self.before.get(member))
     }
 
@@ -57,7 +57,7 @@ impl<'p> Titles<'p> {
         let owner = |member: &MemberId| {
             let id =
                 referenced.iter().find(|kind| kind.name == member.kind)?.shown_id(self.resource(member)?)?;
-            (plan::can_be_id(id) && !is_placeholder_id(id)).then(|| (id.to_owned(), member.clone()))
+            (plan::can_be_id(id) || is_placeholder_id(id)).then(|| (id.to_owned(), member.clone()))
         };
         self.before.keys().chain(self.after.keys()).filter_map(owner).collect()
     }

@@ -18,16 +18,16 @@ pub(crate) struct Anyway {
     /// The hosts whose rules differ from the baseline's. `None` if there is no baseline.
     other_rules: Option<BTreeSet<String>>,
     /// The hosts whose records get the same writes.
-    pub(super) records: BTreeSet<String>,
+    pub(crate) records: BTreeSet<String>,
     /// The routes that are blocked for the same reasons.
-    pub(super) routes: BTreeSet<RouteKey>,
+    pub(crate) routes: BTreeSet<RouteKey>,
     /// The hosts that keep a login which no route asks for.
     unasked_logins: BTreeSet<String>,
 }
 
 impl Anyway {
     /// Whether a host ends up with the same rules.
-    pub(super) fn has_rules_of(&self, host: &str) -> bool {
+    pub(crate) fn has_rules_of(&self, host: &str) -> bool {
         self.other_rules.as_ref().is_some_and(|hosts| !hosts.contains(host))
     }
 }

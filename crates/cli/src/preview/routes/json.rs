@@ -12,7 +12,7 @@ use super::{Difference, RoutingPlan, differences, refusal};
 
 /// Renders the value of the plan's `ingresses` key.
 pub(crate) fn render(served: &RoutingPlan) -> Value {
-    let opened = served.routes.opened.iter().map(|Opened { url, route }| {
+    let opened = served.routes.opened.iter().map(|Opened { url, route, .. }| {
         json!({ "url": url, "kind": route.kind, "namespace": route.namespace, "name": route.name })
     });
     json!({

@@ -12,6 +12,7 @@ use operator::preview::PredictedFacts;
 use plan::model::{Act, RouteKey, Write, is_placeholder_id};
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::{Exposed, Notice, UNAVAILABLE};
+use plan::routing::source::gateway::preview::UNKNOWN_ADDRESS;
 use plan::routing::source::ingress::INGRESS;
 use serde_json::Value;
 
@@ -190,6 +191,16 @@ pub(crate) fn called(tunnel: &TunnelRoutes) -> String {
     tunnel.object.as_ref().map_or_else(|| tunnel.tunnel.name.clone(), ToString::to_string)
 }
 
+/// Names a tunnel within a sentence.
+pub(crate) fn tunnel_phrase(tunnel: &TunnelRoutes) -> String {
+    let is_new = is_placeholder_id(&tunnel.tunnel.id) && matches!(tunnel.live, LiveState::Known(_));
+    match tunnel.tunnel.name.as_str() {
+        "" => "the default tunnel".to_owned(),
+        name if is_new => format!("the new tunnel {name}"),
+        name => format!("the tunnel {name}"),
+    }
+}
+
 /// The reason why cloudflared would reject the tunnel's rules, if it would.
 pub(crate) fn refusal(tunnel: &TunnelRoutes) -> Option<String> {
     tunnel.refusal().filter(|_| !tunnel.exposed.is_empty())
@@ -235,12 +246,20 @@ fn wanted_forms(tunnel: &TunnelRoutes) -> impl Iterator<Item = [String; 4]> {
     tunnel.rules.iter().map(|rule| comparable(&rule.to_json()))
 }
 
-/// Names the Kubernetes Service in a rule's URL, such as `http://web.shop.svc.cluster.local:80`.
-pub(crate) fn service_in(url: &str) -> Option<String> {
-    let (_, rest) = url.split_once("://")?;
-    let (host, port) = rest.rsplit_once(':')?;
-    match host.split('.').collect::<Vec<_>>().as_slice() {
-        [name, namespace, "svc", ..] => Some(format!("Service {namespace}/{name} port {port}")),
-        _ => None,
+/// Says where a rule's `service` leads. A URL such as `http://web.shop.svc.cluster.local:80` becomes `Service shop/web:80`.
+pub(crate) fn backend_name(service: &str) -> String {
+    if let Some(status) = kinds::cloudflared::fixed_status(service) {
+        return format!("a fixed answer with status {status}");
+    }
+    let Some((scheme, (host, port))) =
+        service.split_once("://").and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once(':')?)))
+    else {
+        return service.to_owned();
+    };
+    match (host.split('.').collect::<Vec<_>>().as_slice(), scheme) {
+        ([name, namespace, "svc", ..], "http") => format!("Service {namespace}/{name}:{port}"),
+        ([name, namespace, "svc", ..], _) => format!("Service {namespace}/{name}:{port} over {scheme}"),
+        _ if host == UNKNOWN_ADDRESS => "the address that its Gateway will get".to_owned(),
+        _ => service.to_owned(),
     }
 }

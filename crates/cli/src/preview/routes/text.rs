@@ -1,5 +1,5 @@
-//! Renders the routing part of a plan as text: each tunnel's rules, the DNS records, the rule that each URL matches,
-//! and the Events that each route would get.
+//! Renders the routing part of a dry run as tables: each tunnel's rules, the DNS records, and the rule that each URL matches.
+//! `kflare uninstall` shows them, and so does `kflare plan --verbose`.
 
 use std::fmt::Write as _;
 
@@ -17,27 +17,35 @@ use plan::trace::{Entry, LoginAt};
 use serde_json::Value;
 
 use super::urls::{NumberedRule, Served, UrlMatch};
-use super::{ANYWAY, Difference, RoutingPlan, differences, is_reordered, label, refusal, service_in};
+use super::{ANYWAY, Difference, RoutingPlan, backend_name, differences, is_reordered, label, refusal};
 use crate::output::{Cell, Style, TableStyle, Tone, harmless, is_in_context, lines};
 
 /// Follows a record that an adoption has replaced, and that returns.
-const RESTORED: &str = "as before the adoption";
+pub(crate) const RESTORED: &str = "as before the adoption";
 
 /// Indentation of table rows.
 const INDENT: &str = "  ";
 
-/// Renders all sections. Those without changes are left out, unless the style is verbose.
+/// Renders the tables, with the paths that become public and the Events of routes.
 pub(crate) fn render(served: &RoutingPlan, style: Style) -> String {
     let mut out = String::new();
-    if served.is_empty() {
-        return out;
-    }
-    for Opened { url, route } in &served.routes.opened {
+    for Opened { url, route, .. } in &served.routes.opened {
         let text = format!(
             "{url} becomes public, unless an application still covers it: {} serves it without Access",
             route.member()
         );
         let _ = writeln!(out, "{}", Tone::Bad.paint(&harmless(&text), style.colour));
+    }
+    out.push_str(&tables(served, style));
+    told(&mut out, served, style);
+    out
+}
+
+/// Renders all tables. Those without changes are left out, unless the style is verbose.
+pub(crate) fn tables(served: &RoutingPlan, style: Style) -> String {
+    let mut out = String::new();
+    if served.is_empty() {
+        return out;
     }
     for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {
         rules(&mut out, served, tunnel, style);
@@ -45,7 +53,6 @@ pub(crate) fn render(served: &RoutingPlan, style: Style) -> String {
     let has_rules = !out.is_empty();
     records(&mut out, served, style);
     urls(&mut out, served, has_rules, style);
-    told(&mut out, served, style);
     out
 }
 
@@ -223,7 +230,7 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, served: &RoutingPlan, zone: &str, hosts:
 }
 
 /// The status to show for a host in addition to its writes, if any.
-fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
+pub(crate) fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
     let said = match &host.outcome {
         HostOutcome::Conflict(conflict) => (Tone::Unsure, conflict.to_string()),
         HostOutcome::Rejected { why, .. } => {
@@ -254,25 +261,53 @@ fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style
     if reached.is_empty() {
         return;
     }
-    let row = |UrlMatch { url, served, login }: &UrlMatch| match served {
-        Served::ByRule(NumberedRule { tunnel: (_, tunnel), number, service, is_protected, is_refused }) => {
-            let to = service_in(service).unwrap_or_else(|| service.clone());
-            let to = if *is_refused {
-                "cloudflared answers 403, because the route's Access application does not cover the URL"
-                    .to_owned()
-            } else {
-                to + &login_words(login.as_ref(), *is_protected)
-            };
-            [url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
+    let row = |found: &UrlMatch| {
+        let (url, to) = (found.url.clone().into(), destination(found));
+        match &found.served {
+            Served::ByRule(NumberedRule { tunnel: (_, tunnel), number, .. }) => {
+                [url, tunnel.clone().into(), number.to_string().into(), to.into()]
+            }
+            Served::ByWorker(_) => [url, "".into(), "".into(), to.into()],
+            Served::Otherwise(_) => [url, "".into(), "".into(), Cell::new(&to, Tone::Unsure)],
         }
-        Served::ByWorker(route) => {
-            let to = format!("the Worker of {route}{}", login_words(login.as_ref(), false));
-            [url.clone().into(), "".into(), "".into(), to.into()]
-        }
-        Served::Otherwise(why) => [url.clone().into(), "".into(), "".into(), Cell::new(why, Tone::Unsure)],
     };
     title(out, "Request routing", style);
     table(out, ["URL", "TUNNEL", "RULE", "BACKEND"], &reached.iter().map(row).collect::<Vec<_>>(), style);
+}
+
+/// Returns each `--url` value, with a sentence that says what serves it.
+pub(crate) fn url_answers(served: &RoutingPlan) -> Vec<(String, String)> {
+    let answer = |found: UrlMatch| {
+        let to = destination(&found);
+        let text = match found.served {
+            Served::ByRule(NumberedRule { is_refused: true, .. }) | Served::Otherwise(_) => to,
+            Served::ByRule(NumberedRule { tunnel: (_, tunnel), number, .. }) => {
+                format!(
+                    "goes to {to}, by rule {number} of {}",
+                    if tunnel.is_empty() {
+                        "the default tunnel".to_owned()
+                    } else {
+                        format!("the tunnel {tunnel}")
+                    }
+                )
+            }
+            Served::ByWorker(_) => format!("goes to {to}"),
+        };
+        (found.url, text)
+    };
+    served.reached(false).into_iter().map(answer).collect()
+}
+
+fn destination(UrlMatch { served, login, .. }: &UrlMatch) -> String {
+    match served {
+        Served::ByRule(NumberedRule { is_refused: true, .. }) => {
+            "cloudflared answers 403, because the route's Access application does not cover the URL"
+                .to_owned()
+        }
+        Served::ByRule(rule) => backend_name(&rule.service) + &login_words(login.as_ref(), rule.is_protected),
+        Served::ByWorker(route) => format!("the Worker of {route}{}", login_words(login.as_ref(), false)),
+        Served::Otherwise(why) => why.clone(),
+    }
 }
 
 /// Follows the backend of a URL. `is_protected` says that its route names an application.

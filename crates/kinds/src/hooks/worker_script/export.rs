@@ -13,7 +13,7 @@ use super::{consumers, logs};
 use crate::export::{Download, DownloadedFile, Export, Exported};
 use crate::json::{items, present, text, without, without_nulls};
 use crate::table::Source;
-use crate::upload::{Data, Inputs};
+use crate::upload::{Data, HIDDEN, Inputs};
 
 /// Kubernetes' limit on the data of a ConfigMap.
 const CONFIG_MAP_BYTES_MAX: usize = 1024 * 1024;
@@ -148,6 +148,17 @@ fn bindings(download: &Download, export: &Export<'_>, secret: &str) -> (Vec<Valu
         bindings.push(binding);
     }
     (bindings, secrets)
+}
+
+/// Converts any binding for the text of a plan. A secret shows its placeholder, because Cloudflare does not know its source.
+pub(crate) fn shown_binding(wire: &Value, export: &Export<'_>) -> Value {
+    let mut binding = match public(wire, export) {
+        Some(binding) => binding,
+        None if wire["type"] == SECRET => json!({ "secretKeyRef": wire["text"].as_str().unwrap_or(HIDDEN) }),
+        None => json!({ "raw": without_nulls(without(wire, &["name"])) }),
+    };
+    binding["name"] = wire["name"].clone();
+    binding
 }
 
 /// Converts a binding that has a field. It references a resource if one is exported, and else Cloudflare's ID or name.

@@ -4,7 +4,7 @@
 mod applied;
 pub(super) mod bindings;
 mod consumers;
-pub(super) mod export;
+pub(crate) mod export;
 mod go_hash;
 mod logs;
 mod migrations;

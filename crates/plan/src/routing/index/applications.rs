@@ -104,7 +104,7 @@ impl Index {
         let synced = self.of(source).and_then(|one| one.rules.synced.as_deref()).unwrap_or_default();
         let lifted =
             &checked(before).chain(protected(synced)).collect::<BTreeSet<_>>() - &protected(rules).collect();
-        for Opened { url, route } in opened(before, rules, &lifted) {
+        for Opened { url, route, .. } in opened(before, rules, &lifted) {
             if self.row(route.kind, &route.key()).is_some_and(|row| row.is_public)
                 || self.is_behind_login(&url)
             {

@@ -24,7 +24,8 @@ pub const EMPTY_SEGMENTS: &str = r"[/\\](\.?[/\\]|\.$)";
 pub const BAD_REQUEST: &str = "http_status:400";
 
 /// Whether a live rule is one of them.
-pub(crate) fn is_guard(rule: &LiveRule<'_>) -> bool {
+#[must_use]
+pub fn is_guard(rule: &LiveRule<'_>) -> bool {
     matches!(rule.path, Some(EXPRESSION | FORMER_EXPRESSION | EMPTY_SEGMENTS)) && rule.service == BAD_REQUEST
 }
 

@@ -20,6 +20,8 @@ pub(crate) type Protected = (String, Option<String>, String);
 pub struct Opened {
     /// The host and path, such as `app.example.com/admin`.
     pub url: String,
+    /// The host alone, which is empty for a rule without one.
+    pub host: String,
     /// The route that serves it.
     pub route: RouteKey,
 }
@@ -68,6 +70,7 @@ pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protecte
         let url = format!("{host}{}", Path::of_expression(path).text);
         Some(Opened {
             url,
+            host: host.to_owned(),
             route: rule.route().filter(|_| forwards(&rule.service) && !rule.is_protected)?.clone(),
         })
     };

@@ -8,6 +8,9 @@ use serde::Serialize;
 use crate::model::MemberId;
 use crate::model::finding::Entry;
 
+/// The message of a change whose login has nothing unusual.
+pub const NAMED_USERS: &str = "only the users that its policies name can log in";
+
 /// What happens to a host, the most harmful first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -1,6 +1,6 @@
 //! Compares one request before and after an edit: what a visitor gets, and apart from that, who may enter.
 
-use super::change::{Effect, Question};
+use super::change::{Effect, NAMED_USERS, Question};
 use super::visit::{Gets, Visit};
 use crate::model::MemberId;
 use crate::model::finding::Entry;
@@ -113,7 +113,7 @@ fn of_new(will: &Visit, so_far: &SoFar<'_>) -> Option<Difference> {
             return Some(Difference::Effect(Effect::New, format!("it has a login, but {login_gap}")));
         }
         (Entry::Login, Access::Partial) => (Effect::New, "it has a login, which not all visitors must pass"),
-        (Entry::Login, _) => (Effect::New, "only the users that its policies name can log in"),
+        (Entry::Login, _) => (Effect::New, NAMED_USERS),
         (Entry::Nobody, _) => (Effect::New, "its login admits nobody"),
     };
     let why = match so_far {
@@ -212,9 +212,7 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         (Entry::Public, Entry::Login) if let Some(login_gap) = &will.login_gap => {
             (Effect::GetsLogin, login_gap.as_str())
         }
-        (Entry::Public, Entry::Login) => {
-            (Effect::GetsLogin, "only the users that its policies name can log in")
-        }
+        (Entry::Public, Entry::Login) => (Effect::GetsLogin, NAMED_USERS),
         (Entry::Unknown, Entry::Public) if !was.has_login => return None,
         (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
             (Effect::Public, will.admission.as_deref().unwrap_or("no AccessApplication covers it"))

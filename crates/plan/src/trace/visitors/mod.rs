@@ -14,7 +14,9 @@ use std::collections::BTreeSet;
 use kinds::hooks::access_application::split;
 
 pub use self::baseline::split_by_cause;
-pub use self::change::{Direction, Effect, PersonChange, Question, Unjudged, VisitorChange, VisitorsView};
+pub use self::change::{
+    Direction, Effect, NAMED_USERS, PersonChange, Question, Unjudged, VisitorChange, VisitorsView,
+};
 use self::effects::{Difference, OfHost, differences};
 pub(super) use self::place::UNNAMED;
 use self::place::{Place, with_paths};

@@ -31,10 +31,11 @@ fn the_plan_says_what_is_protected_closed_or_becomes_public() {
 
         let renamed = route("web", "edge").replace("web.example", "new.example");
         let public = ask(world, Ask::apply(&(renamed + &route("shop", "proxy")))).await.unwrap();
-        let text = text::ingresses(&public, Default::default());
+        let text = text::changes(&public, Style::default());
+        // The application for all hosts still covers both.
+        assert!(text.contains("cloudflared stops checking it at new.example.com/\n"), "{text}");
         assert!(
-            text.contains("new.example.com/ becomes public")
-                && text.contains("shop.example.com/ becomes public"),
+            text.contains("shop.example.com changes\n    Admits   nobody\n    Login    cloudflared stops"),
             "{text}"
         );
 
@@ -64,8 +65,8 @@ fn a_plan_that_makes_a_route_public_waits_for_the_login_as_the_operator_does() {
         let confirmed = "metadata: {annotations: {kflare.dev/deletion-policy: delete}, ";
         apply(world, &application.replace("metadata: {", confirmed));
         let opened = ask(world, pruning).await.unwrap();
-        let text = text::ingresses(&opened, Style::default());
-        assert!(!opened.is_blocked() && text.contains("web.example.com/ becomes public"), "{text}");
+        let text = text::changes(&opened, Style::default());
+        assert!(!opened.is_blocked() && text.contains("web.example.com becomes public"), "{text}");
     });
 }
 

@@ -120,40 +120,44 @@ fn the_gate_fails_for_an_address_that_opens_and_for_no_other() {
     expect![[r#"
         # open a worker: [Public, NewPublic]
         ! docs.sandbox-01234567.workers.dev is new and public
-              WorkerScript default/docs had a login at docs.example.com, but here, no Access application covers it
+            Why      WorkerScript default/docs had a login at docs.example.com, but here, no Access application covers it
         # close a worker: []
         # open a bucket: [Public, NewPublic]
         ! pub-37dc958f1a3f5f4fa6f2463d89544287.r2.dev is new and public
-              R2Bucket default/docs had a login at docs.example.com, but here, no Access application covers it
+            Why      R2Bucket default/docs had a login at docs.example.com, but here, no Access application covers it
         # close a bucket: []
         # open previews: [Public, NewPublic]
         ! *-docs.sandbox-01234567.workers.dev is new and public
-              WorkerScript default/docs had a login at docs.example.com, but here, no Access application covers it
+            Why      WorkerScript default/docs had a login at docs.example.com, but here, no Access application covers it
         # open a public Worker: [NewPublic]
         ! docs.sandbox-01234567.workers.dev is new and public
-              no AccessApplication covers it
+            Why      no AccessApplication covers it
         # open and cover: []
         + docs.sandbox-01234567.workers.dev is new, behind a login
-              only the users that its policies name can log in
+            Admits   me@example.com
         # cover: []
         ~ docs.sandbox-01234567.workers.dev gets a login
-              only the users that its policies name can log in
+            Admits   me@example.com
         # first login: []
         ~ docs.example.com gets a login
-              strangers get the same content at wrangled.sandbox-01234567.workers.dev; set workers_dev = false in Wrangler's configuration and deploy, or add it to spec.destinations of the AccessApplication
+            Why      strangers get the same content at wrangled.sandbox-01234567.workers.dev; set workers_dev = false in Wrangler's configuration and deploy, or add it to spec.destinations of the AccessApplication
+            Admits   me@example.com
         # new project: [NewPublic]
         ! docs.pages.dev is new and public
-              no Access application covers it
+            Why      no Access application covers it
         + docs.example.com is new, behind a login
-              it has a login, but strangers get the same content at docs.pages.dev; add it and *.docs.pages.dev to spec.destinations of the AccessApplication
+            Why      it has a login, but strangers get the same content at docs.pages.dev; add it and *.docs.pages.dev to spec.destinations of the AccessApplication
+            Admits   me@example.com
         # new bucket: [NewPublic]
         ! pub-<docs>.r2.dev is new and public
-              no Access application covers it
+            Why      no Access application covers it
         + docs.example.com is new, behind a login
-              it has a login, but strangers get the same content at pub-<docs>.r2.dev; set spec.r2Dev to false on R2Bucket default/docs
+            Why      it has a login, but strangers get the same content at pub-<docs>.r2.dev; set spec.r2Dev to false on R2Bucket default/docs
+            Admits   me@example.com
         # domain for an open Worker: []
         + docs.example.com is new, behind a login
-              it has a login, but strangers get the same content at wrangled.sandbox-01234567.workers.dev; set workers_dev = false in Wrangler's configuration and deploy, or add it to spec.destinations of the AccessApplication
+            Why      it has a login, but strangers get the same content at wrangled.sandbox-01234567.workers.dev; set workers_dev = false in Wrangler's configuration and deploy, or add it to spec.destinations of the AccessApplication
+            Admits   me@example.com
         # adoption: []
     "#]].assert_eq(&out);
 }

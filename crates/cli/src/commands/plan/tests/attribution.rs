@@ -33,7 +33,7 @@ fn what_is_held_beside_the_manifests_decides_nothing() {
         let changed = www.replace("192.0.2.1", "192.0.2.9");
         for manifests in [more, changed].map(|record| format!("{ZONE}{record}")) {
             let findings = ask(world, Ask::apply(&manifests)).await.unwrap();
-            let said = text::render(&findings, Style::default());
+            let said = text::changes(&findings, Style::default());
             assert_eq!(code(&findings), CHANGES, "{said}");
             assert!(!said.contains("AlreadyExists") && said.contains(NOTE), "{said}");
             let json = json::render(&findings);
@@ -59,8 +59,11 @@ fn what_the_manifests_bring_upon_others_counts() {
             1,
         );
         let findings = ask(world, Ask::apply(&refused)).await.unwrap();
-        let said = text::render(&findings, Style::default());
-        assert!(said.contains("! DNSRecord default/www\n") && code(&findings) == BLOCKED, "{said}");
+        let said = text::changes(&findings, Style::default());
+        assert!(
+            said.contains("! DNSRecord default/www is blocked\n") && code(&findings) == BLOCKED,
+            "{said}"
+        );
     });
 }
 

@@ -20,11 +20,8 @@ const NO_DNS: &str = "kflare.dev/disable-dns-management: 'true'";
 /// The view and the summary of a plan, with its exit code.
 pub(super) fn view(findings: &Findings) -> String {
     let code = [0, 1, 2].into_iter().find(|code| exit_code(findings) == ExitCode::from(*code)).unwrap();
-    format!(
-        "{}{} ({code})\n",
-        super::super::visitors::text(findings, Style::default()),
-        text::summary(findings)
-    )
+    let text = part(findings, &[Section::Failures, Section::Hosts, Section::People, Section::Anyway]);
+    format!("{text}{} ({code})\n", conclusion(findings))
 }
 
 fn at_edge(world: &World, url: &str) -> Option<Entry> {
@@ -51,10 +48,12 @@ fn the_last_ingress_leaves_for_another_controller() {
             Apply(WEB.replace(CLASS, "nginx")),
             ("web.example.com/", None),
             &expect![[r#"
-              web.example.com is withdrawn
-                  no manifest asks for it
-            Plan: 0 to create, 1 to change, 2 to delete (2)
-        "#]],
+                - web.example.com is withdrawn
+                    Why      no manifest asks for it
+                    Went to  Service default/web:80, through the tunnel edge
+                    DNS      its CNAME record in example.com is deleted
+                Plan: 1 host is withdrawn. 2 writes to Cloudflare. (2)
+            "#]],
         )
         .await;
     });
@@ -66,10 +65,14 @@ fn a_route_takes_a_new_name_and_leaves_its_login_behind() {
         let renamed = ingress(CLASS, "web", "").replace(HOST, "wiki.example.com");
         check(world, Apply(renamed), ("wiki.example.com/", Some(Entry::Public)), &expect![[r#"
             ! wiki.example.com is new and public
-                  Ingress default/shop had a login at shop.example.com, but here, no Access application covers it
-              shop.example.com is withdrawn
-                  no manifest asks for it
-            Plan: 2 to create, 1 to change, 2 to delete; 1 host is new and public (2)
+                Why      Ingress default/shop had a login at shop.example.com, but here, no Access application covers it
+                Goes to  Service default/web:80, through the tunnel edge
+                DNS      a new CNAME in example.com
+            - shop.example.com is withdrawn
+                Why      no manifest asks for it
+                Went to  Service default/web:80, through the tunnel edge
+                DNS      its CNAME record in example.com is deleted
+            Plan: 1 new public host, 1 host is withdrawn. 2 writes to Cloudflare. (2)
         "#]]).await;
     });
 }
@@ -80,8 +83,8 @@ fn a_tunnel_loses_its_cloudflared() {
     serving(&(managed + &configuration("own", RULE) + &tunnel_record("shop", "own")), false, async |world| {
         expect![[r#"
             ! shop.example.com goes down
-                  Connector (cloudflared): kflare deletes it, because the Tunnel loses spec.cloudflared.managed; keep that, unless another cloudflared runs
-            Plan: 0 to create, 0 to change, 0 to delete; 1 host goes down (2)
+                Why      Connector (cloudflared): kflare deletes it, because the Tunnel loses spec.cloudflared.managed; keep that, unless another cloudflared runs
+            Plan: 1 host goes down. 0 writes to Cloudflare. (2)
         "#]].assert_eq(&view(&plan_of(world, &Apply(tunnel("own"))).await));
     });
 }
@@ -97,10 +100,10 @@ fn a_custom_domain_comes_and_goes() {
             Apply(domain.clone()),
             ("api.example.com/", Some(Entry::Public)),
             &expect![[r#"
-            ! api.example.com is new and public
-                  no Access application covers it
-            Plan: 1 to create, 0 to change, 0 to delete; 1 host is new and public (2)
-        "#]],
+                ! api.example.com is new and public
+                    Why      no Access application covers it
+                Plan: 1 new public host, 1 resource to create. 1 write to Cloudflare. (2)
+            "#]],
         )
         .await;
         check(
@@ -108,10 +111,10 @@ fn a_custom_domain_comes_and_goes() {
             Delete(domain),
             ("api.example.com/", None),
             &expect![[r#"
-              api.example.com is withdrawn
-                  no manifest asks for it
-            Plan: 0 to create, 0 to change, 1 to delete (2)
-        "#]],
+                - api.example.com is withdrawn
+                    Why      no manifest asks for it
+                Plan: 1 host is withdrawn, 1 resource to delete. 1 write to Cloudflare. (2)
+            "#]],
         )
         .await;
     });
@@ -123,8 +126,8 @@ fn a_host_without_its_own_record_loses_the_wildcard() {
     serving(&(ingress("blue", "web", NO_DNS) + &wildcard), false, async |world| {
         expect![[r#"
             ! shop.example.com goes down
-                  its name does not resolve, although Ingress default/shop asks for it
-            Plan: 0 to create, 0 to change, 1 to delete; 1 host goes down (2)
+                Why      its name does not resolve, although Ingress default/shop asks for it
+            Plan: 1 host goes down, 1 resource to delete. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Delete(wildcard)).await));
         check(
@@ -133,8 +136,8 @@ fn a_host_without_its_own_record_loses_the_wildcard() {
             ("shop.example.com/", None),
             &expect![[r#"
                 ! shop.example.com goes down
-                      Cloudflare has no record for it
-                Plan: 1 to create, 0 to change, 0 to delete; 1 host goes down (2)
+                    Why      Cloudflare has no record for it
+                Plan: 1 host goes down, 1 resource to create. 1 write to Cloudflare. (2)
             "#]],
         )
         .await;
@@ -152,10 +155,13 @@ fn a_prefix_becomes_an_exact_path() {
             edit,
             ("web.example.com/news", None),
             &expect![[r#"
-              web.example.com/* is withdrawn
-                  no manifest asks for it
-            Plan: 0 to create, 1 to change, 0 to delete (2)
-        "#]],
+                - web.example.com/* is withdrawn
+                    Why      no manifest asks for it
+                    Admits   anybody, without a login
+                    Path     / is removed, and went to Service default/web:80
+                    Path     / (exact) is new, and goes to Service default/web:80
+                Plan: 1 path is withdrawn. 1 write to Cloudflare. (2)
+            "#]],
         )
         .await;
     });
@@ -184,20 +190,20 @@ fn a_wildcard_login_covers_the_public_hosts_and_a_policy_names_them() {
             &expect![[r#"
                 ~ web.example.com gets a login
                 ~ www.example.com gets a login
-                      only the users that its policies name can log in
+                    Admits   me@example.com
                 + me@example.com gains *.example.com, and keeps shop.example.com, web.example.com and www.example.com
-                Plan: 2 to create, 0 to change, 0 to delete; 2 hosts get a login (2)
+                Plan: 2 hosts get a login, 1 user gains access, 2 resources to create. 2 writes to Cloudflare. (2)
             "#]],
         )
         .await;
         let edit = Apply(group("you@") + &policy(&ME.replace("me@", "you@")));
         expect![[r#"
             - me@example.com loses *.example.com, shop.example.com, web.example.com and www.example.com, and keeps no host
-                  an open session can last up to 24h, unless you revoke it in the dashboard
+                an open session can last up to 24h, unless you revoke it in the dashboard
             + you@example.com gains *.example.com, shop.example.com, web.example.com and www.example.com
               AccessGroup default/admins changes, and protects *.example.com, web.example.com, www.example.com
               AccessPolicy default/staff changes, and protects shop.example.com
-            Plan: 0 to create, 2 to change, 0 to delete (2)
+            Plan: 1 user loses access, 1 user gains access, 2 resources to change. 2 writes to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &edit).await));
     });
@@ -214,7 +220,10 @@ fn a_record_replaces_an_ingress() {
             let findings =
                 ask(world, Ask { prune: Some("app=shop"), ..Ask::apply(&successor) }).await.unwrap();
             expect![[r#"
-                Plan: 1 to create, 1 to change, 2 to delete (2)
+                ~ shop.example.com loses its route
+                    Went to  Service default/web:80, through the tunnel edge
+                    DNS      its CNAME record in example.com is deleted
+                Plan: 1 host changes, 1 resource to create. 3 writes to Cloudflare. (2)
             "#]]
             .assert_eq(&view(&findings));
         },
@@ -228,15 +237,18 @@ fn a_host_that_is_down_can_become_public_and_its_recovery_is_not_new() {
         let (fixed, bypass) =
             (ingress(CLASS, "web", ""), policy("{everyone: {}}").replace("allow", "bypass"));
         expect![[r#"
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+            ~ shop.example.com changes
+                Admits   me@example.com
+                Goes to  Service default/web:80, in place of a fixed answer with status 503
+            Plan: 1 host changes. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Apply(fixed.clone())).await));
         expect![[r#"
             ! shop.example.com becomes public
-                  its policy "Staff" lets everyone bypass Access
+                Why      its policy "Staff" lets everyone bypass Access
             - me@example.com is removed, and keeps no host
               AccessPolicy default/staff changes, and protects shop.example.com
-            Plan: 0 to create, 1 to change, 0 to delete; 1 host becomes public (2)
+            Plan: 1 host becomes public, 1 resource to change. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Apply(bypass.clone())).await));
         check(
@@ -245,10 +257,11 @@ fn a_host_that_is_down_can_become_public_and_its_recovery_is_not_new() {
             ("shop.example.com/", Some(Entry::Public)),
             &expect![[r#"
                 ! shop.example.com becomes public
-                      its policy "Staff" lets everyone bypass Access
+                    Why      its policy "Staff" lets everyone bypass Access
+                    Goes to  Service default/web:80, in place of a fixed answer with status 503
                 - me@example.com is removed, and keeps no host
                   AccessPolicy default/staff changes, and protects shop.example.com
-                Plan: 0 to create, 2 to change, 0 to delete; 1 host becomes public (2)
+                Plan: 1 host becomes public, 1 resource to change. 2 writes to Cloudflare. (2)
             "#]],
         )
         .await;
@@ -280,8 +293,10 @@ fn host_ownership_gives_a_host_to_the_wildcard_of_another_namespace() {
         world.set_host_ownership(plan::routing::model::HostOwnership::Namespace);
         expect![[r#"
             ! grafana.apps.example.com reaches another namespace
-                  its visitors get Service proxy/web in place of default/web
-            Plan: 0 to create, 1 to change, 2 to delete, 1 blocked; 1 host reaches another namespace (1)
+                Why      its visitors get Service proxy/web in place of default/web
+                Went to  Service default/web:80, through the tunnel edge
+                DNS      its CNAME record in example.com is deleted
+            Plan: 1 resource is blocked, 1 host reaches another namespace, 1 route gets an Event. 2 writes to Cloudflare. (1)
         "#]]
         .assert_eq(&view(&ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap()));
         run(world).await;
@@ -301,10 +316,10 @@ fn a_url_that_a_worker_takes_names_the_worker() {
         let urls = ["https://shop.example.com/api/cart", "https://shop.example.com/cart"];
         let findings = ask(world, Ask { urls: &urls, ..Ask::apply("") }).await.unwrap();
         expect![[r#"
-            Request routing
-              URL                                TUNNEL  RULE  BACKEND
-              https://shop.example.com/api/cart                the Worker of WorkerRoute default/api, behind the login of AccessApplication default/shop
-              https://shop.example.com/cart      edge    1     Service default/web port 80, behind the login of AccessApplication default/shop
+              https://shop.example.com/api/cart
+                goes to the Worker of WorkerRoute default/api, behind the login of AccessApplication default/shop
+              https://shop.example.com/cart
+                goes to Service default/web:80, behind the login of AccessApplication default/shop, by rule 1 of the tunnel edge
 
             No changes.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
@@ -332,11 +347,12 @@ fn a_first_install_gets_a_count_and_a_rule_is_not_judged() {
             ! h008.example.com is new and public
             ! h009.example.com is new and public
             ! and 187 more (--verbose lists them)
-                  no Access application covers it
+                Why      no Access application covers it
             + shop.example.com is new, behind a login
-                  only the users that its policies name can log in
-            ? this view cannot judge WAF and redirect rules: WAFCustomRule default/bots
-            Plan: 200 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 104 blocked; 197 hosts are new and public (1)
+                Admits   me@example.com
+                Goes to  Service default/web:80, through the tunnel edge
+                DNS      a new CNAME in example.com
+            Plan: 104 resources are blocked, 197 new public hosts, 1 new host, 198 resources to create. 4 writes to Cloudflare. (1)
         "#]].assert_eq(&view(&plan_of(world, &Apply(hosts.collect::<String>() + &others)).await));
     });
 }

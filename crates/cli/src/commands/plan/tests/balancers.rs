@@ -37,7 +37,7 @@ pub(crate) fn in_balanced_world(test: impl AsyncFnOnce(&mut World)) {
 fn a_plan_shows_every_write_and_says_what_it_would_wait_for() {
     in_balanced_world(async |world| {
         let shown = async |world: &World, manifests: &str| {
-            text::render(&ask(world, Ask::apply(manifests)).await.unwrap(), Style::default())
+            text::changes(&ask(world, Ask::apply(manifests)).await.unwrap(), Style::default())
         };
         let text = shown(world, &manifests().replace("tunnelName: green", "tunnelName: gren")).await;
         assert!(text.contains("it waits until the account has a tunnel \"gren\""), "{text}");
@@ -65,7 +65,7 @@ fn a_plan_says_that_a_rule_stays_for_a_load_balancer() {
         run(world).await;
         let moved =
             include_str!("../../../../../../scenarios/ingress/web.yaml").replace("cloudflare-tunnel", "one");
-        let text = text::render(&ask(world, Ask::apply(&moved)).await.unwrap(), Style::default());
+        let text = text::changes(&ask(world, Ask::apply(&moved)).await.unwrap(), Style::default());
         assert!(text.contains("tunnel \"edge\", because a LoadBalancer sends its requests there"), "{text}");
     });
 }

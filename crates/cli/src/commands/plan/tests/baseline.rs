@@ -49,8 +49,8 @@ fn the_correction_of_drift_is_marked_and_fails_nothing() {
             .unwrap();
         let verdict = gate(world, &[], &(www.clone() + &unrelated())).await;
         verdict.passes(&[
-            &format!("~ DNSRecord default/www  a.yaml:2  {ANYWAY}"),
-            "    ! www.example.com is new and public",
+            &format!("~ DNSRecord default/www changes (a.yaml:2) {ANYWAY}"),
+            &format!("! www.example.com is new and public {ANYWAY}"),
         ]);
         assert_eq!(verdict.text.matches(ANYWAY).count(), 2, "{}", verdict.text);
         // Without manifests, there is nothing else to judge.
@@ -63,15 +63,10 @@ fn the_teardown_of_another_host_is_marked_and_fails_nothing() {
     installed(&login(), async |world| {
         world.kubernetes.delete("Ingress", Some("default"), "web").unwrap();
         let verdict = gate(world, &[], &login()).await;
-        verdict.passes(&[]);
-        let lines =
-            verdict.text.lines().filter(|line| line.contains("web.example.com") && line.starts_with("  -"));
-        assert_eq!(
-            lines.map(|line| line.contains(ANYWAY)).collect::<Vec<_>>(),
-            [true; 3],
-            "{}",
-            verdict.text
-        );
+        verdict.passes(&[
+            &format!("- web.example.com is withdrawn {ANYWAY}"),
+            "Plan: 1 change that is due anyway.",
+        ]);
     });
 }
 
@@ -117,7 +112,7 @@ fn a_pause_or_a_freeze_hides_nothing() {
             let all = gate(world, &["--all"], "").await;
             all.passes(&["AccessPolicy default/staff", "everyone", says]);
             assert_eq!(
-                all.text.starts_with("CloudflareAccount main is frozen"),
+                all.text.starts_with("! CloudflareAccount main is frozen"),
                 key != PAUSED,
                 "{}",
                 all.text

@@ -44,18 +44,18 @@ fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
             run(world).await;
             assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
         }
-        shown += &text::summary(&ask(world, Ask::delete(&manifests("", true, "1.3"))).await.unwrap());
+        shown += &conclusion(&ask(world, Ask::delete(&manifests("", true, "1.3"))).await.unwrap());
         expect_test::expect![[r#"
-                  Cloudflare will delete every object under "tmp/" once it is 7 days old (lifecycle rule "old").
-                  R2Bucket it becomes public at https://cdn.example.com.
-            Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only; 1 host is new and public; stored data becomes public; stored data will expire.
-            Plan: 0 to create, 2 to change, 0 to delete.
-                  This change destroys data.
-                  Cloudflare will delete every object in the bucket once it is 7 days old (lifecycle rule "old").
-                  R2Bucket it becomes public at https://cdn.example.com.
-            Plan: 0 to create, 2 to change, 0 to delete; 1 host is new and public; stored data becomes public; stored data will expire.
-            Plan: 0 to create, 1 to change, 0 to delete.
-            Plan: 0 to create, 0 to change, 3 to delete"#]].assert_eq(&shown);
+                Cloudflare will delete every object under "tmp/" once it is 7 days old (lifecycle rule "old").
+                R2Bucket it becomes public at https://cdn.example.com.
+            Plan: 1 change destroys data, 1 new public host, 1 change exposes something private, 3 resources to create. 4 writes to Cloudflare.
+            Plan: 1 host is withdrawn, 2 resources to change. 2 writes to Cloudflare.
+                Cloudflare will delete every object in the bucket once it is 7 days old (lifecycle rule "old").
+                This change destroys data.
+                R2Bucket it becomes public at https://cdn.example.com.
+            Plan: 1 change destroys data, 1 new public host, 1 change exposes something private, 2 resources to change. 2 writes to Cloudflare.
+            Plan: 1 resource to change. 1 write to Cloudflare.
+            Plan: 1 change destroys data, 1 host is withdrawn, 3 resources to delete. 3 writes to Cloudflare."#]].assert_eq(&shown);
     });
 }
 
@@ -107,6 +107,6 @@ fn a_plan_shows_the_loss_of_items_that_another_tool_has_added() {
         let mut findings = ask(&runner.world, Ask::delete(&list)).await.unwrap();
         findings.refuse_data_loss();
         let text = text::render(&findings, Style::default());
-        assert!(text.contains("added outside kflare (1)") && !findings.is_refused, "{text}");
+        assert!(text.contains("added outside kflare (1)") && findings.refusals.is_empty(), "{text}");
     });
 }

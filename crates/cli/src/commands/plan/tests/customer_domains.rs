@@ -90,39 +90,46 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     expect![[r#"
         # both: [NewPublic]
         ! shop.customer.net is new and public
-              no AccessApplication covers it
+            Why      no AccessApplication covers it
+            Goes to  Service default/web:80, through the tunnel edge
         # the hostname: [NewPublic]
         ! shop.customer.net is new and public
-              no AccessApplication covers it
+            Why      no AccessApplication covers it
         # the route: [NewPublic]
         ! shop.customer.net is new and public
-              no AccessApplication covers it
+            Why      no AccessApplication covers it
+            Goes to  Service default/web:80, through the tunnel edge
         # the route, with the dashboard's origin: [NewPublic]
         ! shop.customer.net is new and public
-              no AccessApplication covers it
+            Why      no AccessApplication covers it
+            Goes to  Service default/web:80, through the tunnel edge
         # a server as the origin: [NewPublic]
         ! shop.customer.net is new and public
-              no AccessApplication covers it
+            Why      no AccessApplication covers it
         # with a login: []
+        ~ shop.customer.net gets a route
+            Admits   the plan cannot tell whom
+            Goes to  a fixed answer with status 503, through the tunnel edge
         # another method: []
         # an origin without a record: [Down]
         ! shop.customer.net goes down
-              Cloudflare has no record for it
+            Why      Cloudflare has no record for it
         # an origin past the tunnel: [Down]
         ! shop.customer.net goes down
-              DNS (origin server.example.com, DNSRecord default/server): it does not lead to the tunnel of Ingress default/shop; point it there, or choose another origin
+            Why      DNS (origin server.example.com, DNSRecord default/server): it does not lead to the tunnel of Ingress default/shop; point it there, or choose another origin
         # a tunnel as the origin, without a route: [Down]
         ! shop.customer.net goes down
-              the origin of CustomHostname default/shop leads to a tunnel that has no rule for it; name the host in a route
+            Why      the origin of CustomHostname default/shop leads to a tunnel that has no rule for it; name the host in a route
         # the route is deleted: []
-          shop.customer.net is withdrawn
-              no route asks for it, although CustomHostname default/shop stays
+        - shop.customer.net is withdrawn
+            Why      no route asks for it, although CustomHostname default/shop stays
+            Went to  Service default/web:80, through the tunnel edge
         # no origin: [Down]
         ! shop.customer.net goes down
-              Zone (CustomHostname default/shop): its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings
+            Why      Zone (CustomHostname default/shop): its zone has no fallback origin; set spec.fallbackOrigin of the ZoneSettings
         # deleted: [Down]
         ! shop.customer.net goes down
-              CustomHostname default/shop goes, but a route still asks for the host
+            Why      CustomHostname default/shop goes, but a route still asks for the host
         # retained: []
           shop.customer.net stays published without a manifest
     "#]]

@@ -28,7 +28,7 @@ fn a_plan_notes_private_addresses_other_domains_and_closed_applications() {
             Note: AccessApplication default/app: no policy admits anyone, so every request is denied; add an AccessPolicy with the decision allow to spec.policies.
             Note: DNSRecord default/other: spec.name is not in the zone example.com, so the record is named app.example.org.example.com; recreate the DNSRecord with the Zone of that domain in spec.zoneRef, or with the full name in spec.name if it is right.
             Note: DNSRecord default/lan, DNSRecord default/nas: Cloudflare refuses to proxy a private address unless the account has Private Origins, which makes that address public; set spec.proxied to false, or use a public address or spec.tunnelRef.
-        "#]].assert_eq(&text::notes(&findings));
+        "#]].assert_eq(&part(&findings, &[Section::Notes]));
     });
 }
 
@@ -44,7 +44,7 @@ fn a_plan_notes_a_current_failure_unless_the_spec_changes() {
         let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
         expect_test::expect![[r#"
             Note: EmailRoutingRule default/info: currently fails with AddressNotVerified, and may fail again: cannot create the object; open the link in the destination's confirmation mail, which Cloudflare sends when an EmailRoutingAddress is created; kflare will retry: Destination address is not verified (2054).
-        "#]].assert_eq(&text::notes(&findings));
-        assert_eq!(text::notes(&ask(world, Ask::apply(&rule("type: drop"))).await.unwrap()), "");
+        "#]].assert_eq(&part(&findings, &[Section::Notes]));
+        assert_eq!(part(&ask(world, Ask::apply(&rule("type: drop"))).await.unwrap(), &[Section::Notes]), "");
     });
 }

@@ -41,8 +41,10 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
         let mut findings = ask(world, Ask::apply(&moved)).await.unwrap();
         expect![[r#"
             ! admin.example.com is new and public
-                  no AccessApplication covers it
-            Plan: 2 to create, 1 to change, 0 to delete; 1 host is new and public (2)
+                Why      no AccessApplication covers it
+                Goes to  Service default/origin:80, through the tunnel edge
+                DNS      a new CNAME in example.com
+            Plan: 1 new public host. 2 writes to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&findings));
         expect![[r#"
@@ -81,22 +83,21 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
         expect![[r#"
             ### kflare plan
 
-            **Plan: 2 to create, 1 to change, 0 to delete; 1 host is new and public.**
-
-            #### Visitors
+            **Plan: 1 new public host. 2 writes to Cloudflare.**
 
             ```diff
-            ! admin.example.com is new and public
-                  no AccessApplication covers it
-            - --fail-on new-public: strangers would reach admin.example.com; require a login that names its users, or pass --allow-public for a host or path that is meant to be public
-        "#]].assert_eq(&comment[..comment.find("```\n").unwrap()]);
+            ! --fail-on new-public: strangers would reach admin.example.com; require a login that names its
+                  users, or pass --allow-public for a host or path that is meant to be public
+        "#]]
+        .assert_eq(&comment[..comment.find("```\n").unwrap()]);
         let login = policy(ME) + &application().replace(HOST, "admin.example.com");
         let findings = ask(world, Ask::apply(&(moved + &login))).await.unwrap();
         expect![[r#"
             + admin.example.com is new, behind a login
-                  only the users that its policies name can log in
-            + me@example.com gains admin.example.com
-            Plan: 4 to create, 2 to change, 0 to delete (2)
+                Admits   me@example.com
+                Goes to  Service default/origin:80, through the tunnel edge
+                DNS      a new CNAME in example.com
+            Plan: 1 new host, 2 resources to create. 5 writes to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&findings));
         assert_eq!(failing(&findings, ""), []);
@@ -115,8 +116,8 @@ fn a_published_gateway_gets_the_private_paths_of_a_public_host() {
         let pages = route("shop", "proxy").replace("name: shop", "name: pages");
         expect![[r#"
             ! shop.example.com/ is new and public
-                  no AccessApplication covers it
-            Plan: 0 to create, 0 to change, 0 to delete; 1 host is new and public (2)
+                Why      no AccessApplication covers it
+            Plan: 1 new public path. 0 writes to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&ask(world, Ask::apply(&pages)).await.unwrap()));
     });
@@ -186,10 +187,12 @@ fn a_gateway_that_stops_accepting_a_route_takes_it_down_and_a_new_one_gets_an_ad
         let second = gateway("second, annotations: {kflare.dev/publish-through: cloudflare-tunnel}", "envoy");
         expect![[r#"
             ! blog.example.com is new and public
-                  no AccessApplication covers it
-            Plan: 2 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only; 1 host is new and public (2)
+                Why      no AccessApplication covers it
+                Goes to  the address that its Gateway will get, through the tunnel edge
+                DNS      a new CNAME in example.com
+            Plan: 1 new public host. 2 writes to Cloudflare. (2)
         "#]]
-            .assert_eq(&view(&ask(world, Ask::apply(&(second + &route("blog", "second")))).await.unwrap()));
+        .assert_eq(&view(&ask(world, Ask::apply(&(second + &route("blog", "second")))).await.unwrap()));
     });
 }
 
@@ -205,7 +208,7 @@ fn a_private_route_that_joins_a_public_host_or_loses_its_filter_is_new() {
         apply(world, "{apiVersion: v1, kind: Service, metadata: {name: admin}, spec: {ports: [{port: 80}]}}");
         let filter = "[{filters: [{type: ExtensionRef, extensionRef: {group: example.com, kind: Auth, name: a}}], backendRefs";
         expect![[r#"
-            No changes (0)
+            No changes. (0)
         "#]]
         .assert_eq(&view(&ask(world, Ask::apply(&admin("proxy"))).await.unwrap()));
         world.start();
@@ -218,10 +221,11 @@ fn a_private_route_that_joins_a_public_host_or_loses_its_filter_is_new() {
         .await;
         expect![[r#"
             ! web.example.com is new and public
-                  no AccessApplication covers it
+                Why      no AccessApplication covers it
+                Goes to  Service default/origin:80, in place of a fixed answer with status 500
             ! shop.example.com/admin is new and public
-                  no AccessApplication covers it; so far, another route answers for it
-            Plan: 0 to create, 1 to change, 0 to delete; 2 hosts are new and public (2)
+                Why      no AccessApplication covers it; so far, another route answers for it
+            Plan: 1 new public host, 1 new public path. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Apply(admin("proxy") + &route("web", "edge"))).await));
     });
@@ -235,15 +239,15 @@ fn a_worker_leaves_a_placeholder_behind_and_a_record_goes_with_its_login() {
     serving(&(worker + &route + &placeholder), false, async |world| {
         expect![[r#"
             ! shop.example.com goes down
-                  no Worker takes it any more, and its record has only a placeholder address
-            Plan: 0 to create, 0 to change, 1 to delete; 1 host goes down (2)
+                Why      no Worker takes it any more, and its record has only a placeholder address
+            Plan: 1 host goes down, 1 resource to delete. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Delete(route.clone())).await));
         expect![[r#"
-              shop.example.com is withdrawn
-                  no manifest asks for it
+            - shop.example.com is withdrawn
+                Why      no manifest asks for it
             - me@example.com loses shop.example.com, and keeps no host
-            Plan: 0 to create, 0 to change, 3 to delete (2)
+            Plan: 1 host is withdrawn, 1 user loses access, 3 resources to delete. 3 writes to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Delete(application() + &placeholder + &route)).await));
     });

@@ -88,45 +88,32 @@ fn new_routes_show_their_hosts_and_warnings() {
         shows(
             &ask(world, Ask::apply(&routes.concat())).await.unwrap(),
             &expect![[r#"
-                Rules of tunnel edge, in match order
-                     #  HOST                   PATH  OWNER                     SERVICE
-                  +  1  native.example.com     /     HTTPRoute default/native  http://origin.default.svc.cluster.local:80
-                  +  2  published.example.com  /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
-                     3  shop.example.com       /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
-                  +  4  web.example.com        /     HTTPRoute default/web     http_status:500
-                     5  *                            (catch-all)               http_status:404
-                  -     web.example.com        /                               http://origin.default.svc.cluster.local:80
+                Summary
+                ! 2 resources are blocked: HTTPRoute default/refused, HTTPRoute default/web
+                ! 2 new public hosts: native.example.com, published.example.com
+                ~ 1 host changes: web.example.com
 
-                DNS records
-                     NAME                                 TYPE   ZONE         DETAILS
-                  +  native.example.com                   CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
-                  +  _ctic_managed.native.example.com     TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
-                  +  published.example.com                CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
-                  +  _ctic_managed.published.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
+                ! HTTPRoute default/refused is blocked (a.yaml:12)
+                    NotAccepted: no listener of Gateway default/edge has the sectionName and port in
+                      spec.parentRefs; remove them, or use one of http (port 80)
+                ! HTTPRoute default/web is blocked (a.yaml:22)
+                    RuleSkipped: spec.rules[0].matches[0].method: cloudflared cannot match more than the host and
+                      path, so the rule is not served; remove it, or use another controller's Gateway and publish
+                      that with annotation kflare.dev/publish-through
 
-                Request routing
-                  URL                             TUNNEL  RULE  BACKEND
-                  https://published.example.com/  edge    2     Service default/origin port 80
-                  https://shop.example.com/       edge    3     Service default/origin port 80
-                  https://native.example.com/     edge    1     Service default/origin port 80
-                  https://web.example.com/        edge    4     http_status:500
-
-                HTTPRoute default/refused  a.yaml:12
-                  ! NotAccepted: no listener of Gateway default/edge has the sectionName and port in spec.parentRefs; remove them, or use one of http (port 80)
-
-                HTTPRoute default/web  a.yaml:22
-                  ! RuleSkipped: spec.rules[0].matches[0].method: cloudflared cannot match more than the host and path, so the rule is not served; remove it, or use another controller's Gateway and publish that with annotation kflare.dev/publish-through
+                ! native.example.com is new and public
+                ! published.example.com is new and public
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/origin:80, through the tunnel edge
+                    DNS      a new CNAME in example.com
+                ~ web.example.com changes
+                    Admits   anybody, without a login
+                    Goes to  a fixed answer with status 500, in place of Service default/origin:80
 
                 Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
                 Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
 
-                Visitors
-                ! native.example.com is new and public
-                ! published.example.com is new and public
-                      no AccessApplication covers it
-
-                Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked; 2 hosts are new and public.
-                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
+                Plan: 2 resources are blocked, 2 new public hosts, 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
     });
@@ -158,49 +145,29 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
         shows(
             &ask(world, Ask::apply(&new)).await.unwrap(),
             &expect![[r#"
-                + Tunnel default/team  a.yaml:2
-                      will be created in Cloudflare
-                        name: "default.team"
-                        config_src: "cloudflare"
-                        tunnel_secret: "(generated)"
-                      will write its credentials to Secret default/team-tunnel-token
-
-                Rules of Tunnel default/team, in match order (new tunnel)
-                     #  HOST              PATH  OWNER                   SERVICE
-                  +  1  team.example.com  /     HTTPRoute default/team  http://origin.default.svc.cluster.local:80
-                  +  2  *                       (catch-all)             http_status:404
-
-                DNS records
-                     NAME                            TYPE   ZONE         DETAILS
-                  +  team.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
-                  +  _ctic_managed.team.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"defaul…
-
-                Request routing
-                  URL                        TUNNEL        RULE  BACKEND
-                  https://team.example.com/  default/team  1     Service default/origin port 80
-
-                Visitors
                 ! team.example.com is new and public
-                      no AccessApplication covers it
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/origin:80, through the new tunnel default.team
+                    DNS      a new CNAME in example.com
 
-                Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only; 1 host is new and public.
-                kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 12 reads.
+                + Tunnel default/team is created (a.yaml:2)
+                    name: default.team
+                    will write its credentials to Secret default/team-tunnel-token
+
+                Plan: 1 new public host, 1 resource to create. 3 writes to Cloudflare.
             "#]],
         );
         shows(
             &ask(world, Ask::delete(&gateway("edge", "cloudflare-tunnel"))).await.unwrap(),
             &expect![[r#"
-                - Tunnel default/edge  a.yaml:2
-                      will delete default.edge from Cloudflare
-                      will delete Secret default/edge-tunnel-token, which it no longer needs
+                ~ web.example.com changes
+                    DNS      its CNAME record in example.com is deleted
 
-                DNS records
-                     NAME                           TYPE   ZONE         DETAILS
-                  -  web.example.com                CNAME  example.com  will be deleted (owned through TXT record 591aa31cec30cc6701846d677da04f1c, points …
-                  -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
+                - Tunnel default/edge is deleted (a.yaml:2)
+                    will delete default.edge from Cloudflare
+                    will delete Secret default/edge-tunnel-token, which it no longer needs
 
-                Plan: 0 to create, 1 to change, 3 to delete.
-                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 16 reads.
+                Plan: 1 host changes, 1 resource to delete. 4 writes to Cloudflare.
             "#]],
         );
     });

@@ -49,13 +49,41 @@ pub(super) fn furnish(world: &World) -> String {
 
 #[track_caller]
 pub(super) fn shows(findings: &Findings, expected: &Expect) {
-    let style = Style { colour: false, verbose: false, columns: Some(140) };
-    let text = text::render(findings, style);
-    let mut rows = text
-        .lines()
-        .take_while(|line| !["Ingress ", "HTTPRoute ", "Plan: "].iter().any(|it| line.starts_with(it)));
-    assert!(rows.all(|line| line.chars().count() <= 140), "{text}");
-    expected.assert_eq(&text);
+    expected.assert_eq(&text::render(findings, Style::default()));
+}
+
+#[test]
+fn the_verbose_plan_has_the_tables_and_fits_them_into_the_terminal() {
+    in_world(options(), async |world| {
+        furnish(world);
+        apply(world, SHOP);
+        run(world).await;
+        let findings = ask(world, Ask::apply(&SHOP.replace("app.example", "shop.example"))).await.unwrap();
+        let style = Style { colour: false, verbose: true, columns: Some(140) };
+        let tables = &text::Document::of(&findings, style, None).sections[&Section::Details];
+        expect![[r#"
+            Rules of tunnel edge, in match order
+                 #  HOST              PATH                                                         INGRESS       SERVICE
+              +  1  shop.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
+              +  2  shop.example.com  ^/api(/|$)                                                   default/app   http://api.default.svc.cluster.local:8…
+              +  3  shop.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
+                 4  *                                                                              (catch-all)   http_status:404
+              -     app.example.com   ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)                http_status:400
+              -     app.example.com   ^/api(/|$)                                                                 http://api.default.svc.cluster.local:8…
+              -     app.example.com   /                                                                          http://web.default.svc.cluster.local:80
+
+            DNS records
+                 NAME                            TYPE   ZONE         DETAILS
+              -  app.example.com                 CNAME  example.com  will be deleted (owned through TXT record 460e144feb894b153ea4f5a10f520ae5, points…
+              -  _ctic_managed.app.example.com   TXT    example.com  will be deleted (names a managed tunnel)
+              +  shop.example.com                CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
+              +  _ctic_managed.shop.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"edge"}
+
+            Request routing
+              URL                           TUNNEL  RULE  BACKEND
+              https://shop.example.com/     edge    3     Service default/web:80
+              https://shop.example.com/api  edge    2     Service default/api:8080"#]].assert_eq(tables.split("\n\n    P").next().unwrap());
+    });
 }
 
 #[test]
@@ -66,25 +94,14 @@ fn without_an_account_the_rules_are_shown_and_nothing_is_compared() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of the default tunnel, in match order (not compared with Cloudflare)
-                    #  HOST             PATH                                                         INGRESS       SERVICE
-                    1  app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
-                    2  app.example.com  ^/api(/|$)                                                   default/app   http://api.default.svc.cluster.local:8080
-                    3  app.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
-                    4  *                                                                             (catch-all)   http_status:404
-
-                DNS records
-                    NAME             TYPE   ZONE  DETAILS
-                    app.example.com  CNAME        points to the tunnel, with an ownership TXT record
-
-                Request routing
-                  URL                          TUNNEL  RULE  BACKEND
-                  https://app.example.com/             3     Service default/web port 80
-                  https://app.example.com/api          2     Service default/api port 8080
+                ? app.example.com is not compared with Cloudflare
+                    Goes to  Service default/web:80, through the default tunnel
+                    Path     /api goes to Service default/api:8080
 
                 Note: IngressClass cloudflare-tunnel is not among the manifests; assuming that kflare serves it.
-                Plan: 0 to create, 0 to change; Ingresses are not compared without --cloudflare-tunnel-name; deletions are unknown without a cluster.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 0 reads.
+
+                Plan: 1 host is not compared. 0 writes to Cloudflare. Ingresses are not compared without
+                      --cloudflare-tunnel-name. Deletions are unknown without a cluster.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);
@@ -99,7 +116,7 @@ fn whoever_may_not_list_ingresses_is_not_told_that_there_is_nothing_to_do() {
         world.kubernetes.faults().arm(Fault::Forbidden, lists, 0, u32::MAX);
         let findings = ask(world, Ask::apply(SHOP)).await.unwrap();
         let text = text::render(&findings, Style::default());
-        assert!(text.contains("0 to delete; Ingresses could not be read."), "{text}");
+        assert!(text.contains("Ingresses could not be read.") && !text.contains("No changes"), "{text}");
         assert_eq!(code(&findings), BLOCKED);
     });
 }
@@ -124,29 +141,13 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of tunnel edge, in match order (new tunnel)
-                     #  HOST             PATH                                                         INGRESS       SERVICE
-                  +  1  app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
-                  +  2  app.example.com  ^/api(/|$)                                                   default/app   http://api.default.svc.cluster.local:80…
-                  +  3  app.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
-                  +  4  *                                                                             (catch-all)   http_status:404
-
-                DNS records
-                     NAME                           TYPE   ZONE         DETAILS
-                  +  app.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
-                  +  _ctic_managed.app.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"edge"}
-
-                Request routing
-                  URL                          TUNNEL  RULE  BACKEND
-                  https://app.example.com/     edge    3     Service default/web port 80
-                  https://app.example.com/api  edge    2     Service default/api port 8080
-
-                Visitors
                 ! app.example.com is new and public
-                      no AccessApplication covers it
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/web:80, through the new tunnel edge
+                    Path     /api goes to Service default/api:8080
+                    DNS      a new CNAME in example.com
 
-                Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only; 1 host is new and public.
-                kflare would send 3 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
+                Plan: 1 new public host. 3 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);
@@ -158,7 +159,6 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
             &again,
             &expect![[r#"
                 No changes.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
             "#]],
         );
         assert_eq!((code(&again), again.acts.len()), (0, 0));
@@ -177,34 +177,17 @@ fn an_edit_moves_rules_and_records_of_hosts() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of tunnel edge, in match order
-                     #  HOST              PATH                                                         INGRESS       SERVICE
-                  +  1  shop.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
-                  +  2  shop.example.com  ^/v2(/|$)                                                    default/app   http://api.default.svc.cluster.local:8…
-                  +  3  shop.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
-                     4  *                                                                              (catch-all)   http_status:404
-                  -     app.example.com   ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)                http_status:400
-                  -     app.example.com   ^/api(/|$)                                                                 http://api.default.svc.cluster.local:8…
-                  -     app.example.com   /                                                                          http://web.default.svc.cluster.local:80
-
-                DNS records
-                     NAME                            TYPE   ZONE         DETAILS
-                  -  app.example.com                 CNAME  example.com  will be deleted (owned through TXT record 460e144feb894b153ea4f5a10f520ae5, points…
-                  -  _ctic_managed.app.example.com   TXT    example.com  will be deleted (names a managed tunnel)
-                  +  shop.example.com                CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
-                  +  _ctic_managed.shop.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"edge"}
-
-                Request routing
-                  URL                          TUNNEL  RULE  BACKEND
-                  https://shop.example.com/    edge    3     Service default/web port 80
-                  https://shop.example.com/v2  edge    2     Service default/api port 8080
-
-                Visitors
                 ! shop.example.com is new and public
-                      no AccessApplication covers it
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/web:80, through the tunnel edge
+                    Path     /v2 goes to Service default/api:8080
+                    DNS      a new CNAME in example.com
+                ~ app.example.com loses its route
+                    Went to  Service default/web:80, through the tunnel edge
+                    Path     /api went to Service default/api:8080
+                    DNS      its CNAME record in example.com is deleted
 
-                Plan: 2 to create, 1 to change, 2 to delete; 1 host is new and public.
-                kflare would send 2 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
+                Plan: 1 new public host, 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
         apply(world, &edited);
@@ -242,20 +225,12 @@ fn a_deletion_takes_rules_and_records_along() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of tunnel edge, in match order
-                     #  HOST             PATH                                                         INGRESS      SERVICE
-                     1  *                                                                             (catch-all)  http_status:404
-                  -     app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)               http_status:400
-                  -     app.example.com  ^/api(/|$)                                                                http://api.default.svc.cluster.local:8080
-                  -     app.example.com  /                                                                         http://web.default.svc.cluster.local:80
+                ~ app.example.com loses its route
+                    Went to  Service default/web:80, through the tunnel edge
+                    Path     /api went to Service default/api:8080
+                    DNS      its CNAME record in example.com is deleted
 
-                DNS records
-                     NAME                           TYPE   ZONE         DETAILS
-                  -  app.example.com                CNAME  example.com  will be deleted (owned through TXT record 460e144feb894b153ea4f5a10f520ae5, points …
-                  -  _ctic_managed.app.example.com  TXT    example.com  will be deleted (names a managed tunnel)
-
-                Plan: 0 to create, 1 to change, 2 to delete.
-                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
+                Plan: 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);
@@ -277,30 +252,25 @@ fn what_is_left_out_is_told_path_by_path() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of tunnel edge, in match order (new tunnel)
-                     #  HOST             PATH                                                         INGRESS       SERVICE
-                  +  1  app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
-                  +  2  app.example.com  ^/api(/|$)                                                   default/app   http_status:503
-                  +  3  app.example.com  ^/.+                                                         default/app   http_status:503
-                  +  4  app.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
-                  +  5  *                                                                             (catch-all)   http_status:404
+                ! Ingress default/app is blocked (a.yaml:12)
+                    PathRefused: path "/(" of host "app.example.com" is skipped: it is not a valid regular
+                      expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`; until it is
+                      corrected, requests below "/" return 503 unless a longer path matches
+                    BackendUnavailable: path "/api" of host "app.example.com" returns 503: Service default/api does
+                      not exist
+                    DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of
+                      type A that kflare did not create; use another host, or, if the record is no longer needed,
+                      set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
 
-                DNS records
-                     NAME             TYPE  ZONE         DETAILS
-                  !  app.example.com        example.com  it has a record of type A that kflare did not create
+                ~ app.example.com gets a route
+                    Admits   at /: anybody, without a login
+                    Admits   at /(: the plan cannot tell whom
+                    Goes to  Service default/web:80, through the new tunnel edge
+                    Path     /.+ (regex) goes to a fixed answer with status 503
+                    Path     /api goes to a fixed answer with status 503
+                    DNS      not written, because of a conflicting record
 
-                Request routing
-                  URL                          TUNNEL  RULE  BACKEND
-                  https://app.example.com/                   the host has a conflicting DNS record
-                  https://app.example.com/api                the host has a conflicting DNS record
-
-                Ingress default/app  a.yaml:12
-                  ! PathRefused: path "/(" of host "app.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`; until it is corrected, requests below "/" return 503 unless a longer path matches
-                  ! BackendUnavailable: path "/api" of host "app.example.com" returns 503: Service default/api does not exist
-                  ! DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of type A that kflare did not create; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
-
-                Plan: 1 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
-                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
+                Plan: 1 resource is blocked, 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
@@ -323,15 +293,12 @@ fn a_bad_annotation_keeps_what_stands() {
         shows(
             &findings,
             &expect![[r#"
-                DNS records
-                    NAME             TYPE  ZONE         DETAILS
-                    app.example.com        example.com  left unchanged
+                ! Ingress default/app is blocked (a.yaml:12)
+                    TransformFailed: invalid value "yes please" for annotation
+                      cloudflare-tunnel-ingress-controller.strrl.dev/proxy-ssl-verify, available values: "on" or
+                      "off"; the existing tunnel rules are kept
 
-                Ingress default/app  a.yaml:12
-                  ! TransformFailed: invalid value "yes please" for annotation cloudflare-tunnel-ingress-controller.strrl.dev/proxy-ssl-verify, available values: "on" or "off"; the existing tunnel rules are kept
-
-                Plan: 0 to create, 0 to change, 0 to delete, 1 blocked.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
+                Plan: 1 resource is blocked. 0 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
@@ -347,9 +314,10 @@ fn an_ingress_of_another_class_is_passed_over() {
         shows(
             &findings,
             &expect![[r#"
-                Note: kflare does not publish Ingress default/app, because IngressClass nginx was not found; if it is for kflare, add its manifest.
+                Note: kflare does not publish Ingress default/app: it gets no rules, and any that kflare created are
+                      removed.
+
                 No changes.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 3 reads.
             "#]],
         );
         assert_eq!(code(&findings), 0);
@@ -436,7 +404,7 @@ fn a_change_of_order_or_of_routing_without_an_edit_is_shown() {
         swapped["ingress"].as_array_mut().unwrap().swap(0, 1);
         verbatim["ingress"][1]["path"] = "/api".into();
         for (config, said) in [
-            (swapped, "in match order (the order changes)"),
+            (swapped, "the tunnel edge matches its rules in another order"),
             (verbatim, "Routing changes for Ingress default/app: path \"/api\""),
         ] {
             world.cloudflare.configure_tunnel(&tunnel, &config).unwrap();

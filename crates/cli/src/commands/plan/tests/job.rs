@@ -78,7 +78,7 @@ pub(super) async fn plan_in_shell(
 async fn plan_as_job(world: &World, flags: &str, manifests: &str) -> (ExitCode, String) {
     let variables = [("CLOUDFLARE_API_TOKEN", READ_ONLY)];
     let findings = plan_in_shell((&job_client(world), world), &variables, flags, manifests).await.unwrap();
-    (exit_code(&findings), text::render(&findings, Style::default()))
+    (exit_code(&findings), text::changes(&findings, Style::default()))
 }
 
 pub(super) fn stream(objects: &[Value]) -> String {
@@ -159,7 +159,7 @@ fn the_job_plans_every_kind_as_an_administrator_does() {
         tokio::time::sleep(std::time::Duration::from_secs(60)).await;
         run(world).await;
         let unchanged = plans_as_administrator(world, gate, &objects).await;
-        assert_eq!(unchanged.counts().change, 0, "{}", text::render(&unchanged, Style::default()));
+        assert_eq!(unchanged.counts().change, 0, "{}", text::changes(&unchanged, Style::default()));
 
         let uses_secret =
             |kind: &&kinds::Kind| kind.inputs.iter().any(|input| input.source == Source::Secret);
@@ -196,7 +196,7 @@ fn the_token_replaces_a_forbidden_secret_and_never_a_missing_one() {
         let says = async |client, token: &str, expected: &str| {
             let variables = [("CLOUDFLARE_API_TOKEN", token)];
             let findings = plan_in_shell((client, world), &variables, "", &www).await.unwrap();
-            let text = text::render(&findings, Style::default());
+            let text = text::changes(&findings, Style::default());
             assert!(findings.is_blocked() && text.contains(expected) && !text.contains(REPLACED), "{text}");
         };
         says(&job, "", "set CLOUDFLARE_API_TOKEN to a token that may read the account").await;
@@ -235,7 +235,7 @@ fn the_job_plans_the_routes_of_a_default_tunnel_that_has_its_own_secret() {
         let variables = [("CLOUDFLARE_ACCOUNT_ID", ACCOUNT_ID)];
         let without =
             plan_in_shell((&job_client(world), world), &variables, gate, ingresses::SHOP).await.unwrap();
-        let text = text::render(&without, Style::default());
+        let text = text::changes(&without, Style::default());
         assert!(
             exit_code(&without) != ExitCode::SUCCESS && text.contains("set CLOUDFLARE_API_TOKEN"),
             "{text}"

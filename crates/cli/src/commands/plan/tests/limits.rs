@@ -22,17 +22,16 @@ fn a_paused_object_is_shown_as_paused_and_is_in_nobodys_way() {
         run(world).await;
         let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
         expect![[r#"
-            | DNSRecord default/still
-                  will be created in Cloudflare
-                    name: "still.example.com"
-                    type: "A"
-                    content: "192.0.2.1"
-                    ttl: 1
-                    proxied: false
-                  paused by annotation kflare.dev/paused, so this takes effect only once you remove it
+            | DNSRecord default/still is paused
+                paused by annotation kflare.dev/paused, so this takes effect only once you remove it
+                will be created in Cloudflare:
+                name: still.example.com
+                type: A
+                content: "192.0.2.1"
+                ttl: 1
+                proxied: false
 
-            Plan: 1 to create, 0 to change, 0 to delete, 1 paused.
-            kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 6 reads.
+            Plan: 1 resource is paused. 1 write to Cloudflare.
         "#]]
         .assert_eq(&text(&findings));
         let plan = json::render(&findings);
@@ -53,7 +52,7 @@ fn what_would_be_removed_is_unknown_without_a_cluster() {
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
         assert!(
             text(&findings)
-                .contains("\nPlan: 1 to create, 0 to change; deletions are unknown without a cluster.\n"),
+                .contains("\nPlan: 1 resource to create. 1 write to Cloudflare. Deletions are unknown without a cluster.\n"),
             "{}",
             text(&findings)
         );
@@ -71,12 +70,14 @@ fn without_a_cluster_a_parent_in_no_manifest_is_asked_for() {
         let lost = record("www", "type: A, content: 192.0.2.1");
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&lost) }).await.unwrap();
         expect![[r#"
-            ! DNSRecord default/www  a.yaml:1
-                  ZoneNotFound: Zone default/example-com does not exist: create it, or correct spec.zoneRef, which takes deleting this resource and applying it again
+            ! DNSRecord default/www is blocked (a.yaml:1)
+                ZoneNotFound: Zone default/example-com does not exist: create it, or correct spec.zoneRef, which
+                  takes deleting this resource and applying it again
 
-            Note: with --no-cluster, referenced resources must be among the manifests; add the missing ones with another -f.
-            Plan: 0 to create, 0 to change, 1 blocked; deletions are unknown without a cluster.
-            kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 0 reads.
+            Note: with --no-cluster, referenced resources must be among the manifests; add the missing ones with
+                  another -f.
+
+            Plan: 1 resource is blocked. 0 writes to Cloudflare. Deletions are unknown without a cluster.
         "#]]
         .assert_eq(&text(&findings));
     });

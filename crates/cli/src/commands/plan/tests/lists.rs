@@ -1,9 +1,12 @@
 //! Tests that a changed list shows the entries that differ, and none that stays.
 
+use std::collections::BTreeMap;
+
 use expect_test::expect;
 use plan::FieldDiff;
 use serde_json::json;
 
+use super::super::text::fields::Fields;
 use super::visitors::Edit::Apply;
 use super::visitors::{plan_of, resource, serving};
 use super::*;
@@ -44,6 +47,8 @@ fn every_list_of_every_kind_shows_only_the_entries_that_differ() {
     for crd in kinds::CRDS.iter().map(|crd| serde_json::from_str::<Value>(crd).unwrap()) {
         let kind = kinds::kind(crd["spec"]["names"]["kind"].as_str().unwrap()).unwrap();
         let spec = &crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"];
+        let (schema, specs, owners) = (&Value::Null, &Default::default(), &BTreeMap::new());
+        let fields = Fields { kind, schema, specs, namespace: "", owners };
         for field in kind.fields {
             let mut ways = Vec::new();
             find_lists(&spec["properties"][field.name], &[], &mut ways);
@@ -51,16 +56,16 @@ fn every_list_of_every_kind_shows_only_the_entries_that_differ() {
                 let shown = |from: Value, to: Value| {
                     let diff =
                         FieldDiff { field: field.name, from: placed(&way, from), to: placed(&way, to) };
-                    let text = fields::changed(Some(kind), &diff).join("\n");
+                    let text = fields.changed(&diff).join("\n");
                     assert!(!text.contains("stays"), "{} {} {way:?}:\n{text}", kind.name, field.name);
                     text
                 };
                 let replaced =
                     shown(json!(["stays", "old", "stays too"]), json!(["stays", "stays too", "new"]));
-                assert!(replaced.contains("- \"old\"") && replaced.contains("+ \"new\""), "{replaced}");
+                assert!(replaced.contains("- old") && replaced.contains("+ new"), "{replaced}");
                 let moved =
                     shown(json!(["stays", "stays too", "last"]), json!(["last", "stays", "stays too"]));
-                assert!(moved.ends_with("~ \"last\" moves from position 3 to 1"), "{moved}");
+                assert!(moved.ends_with("~ last moves from position 3 to 1"), "{moved}");
                 count += 1;
             }
         }
@@ -92,26 +97,29 @@ fn a_group_and_the_own_policies_of_an_application_show_what_differs() {
         let mut shown = String::new();
         for manifests in [group("carol") + &wiki(&[deny, &new, reusable]), wiki(&[reusable, &old])] {
             let findings = plan_of(world, &Apply(manifests)).await;
-            shown.extend(text::entries(&findings, Style::default()).map(|(_, entry)| entry));
+            shown += &part(&findings, &[Section::Resources]);
             assert!(!markdown::render(&findings, false).contains("user7"));
             // Scripts still get both values.
             assert!(json::render(&findings)["objects"].to_string().contains("user7"));
         }
         expect![[r#"
-            ~ AccessGroup default/all  a.yaml:2
-                  include:
-                    - {"email":{"email":"bob@example.com"}}
-                    + {"email":{"email":"carol@example.com"}}
-            ~ AccessApplication default/wiki  a.yaml:4
-                  policies:
-                    + {"approval_groups":[],"approval_required":false,"decision":"deny","exclude":[],"include":[{"geo":{"country_code":"AQ"}}],"isolation_required":false,"name":"Blocked","purpose_justification_prompt":null,"purpose_justification_required":false,"require":[],"session_duration":""} at position 1
-                    ~ {"name":"Editors",...}
-                        include:
-                          - {"email":{"email":"bob@example.com"}}
-                          + {"email":{"email":"carol@example.com"}}
-            ~ AccessApplication default/wiki  a.yaml:2
-                  policies:
-                    ~ {"name":"Editors",...} moves from position 1 to 2
-        "#]].assert_eq(&shown);
+            ~ AccessGroup default/all changes (a.yaml:2)
+                include:
+                  - {email: {email: bob@example.com}}
+                  + {email: {email: carol@example.com}}
+            ~ AccessApplication default/wiki changes (a.yaml:4)
+                policies:
+                  + name: Blocked  # at position 1
+                    decision: deny
+                    include: [{geo: {countryCode: AQ}}]
+                  ~ {name: Editors, ...}
+                      include:
+                        - {email: {email: bob@example.com}}
+                        + {email: {email: carol@example.com}}
+            ~ AccessApplication default/wiki changes (a.yaml:2)
+                policies:
+                  ~ {name: Editors, ...} moves from position 1 to 2
+        "#]]
+        .assert_eq(&shown);
     });
 }

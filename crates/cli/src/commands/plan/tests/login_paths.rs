@@ -46,23 +46,36 @@ fn a_login_on_a_path_of_a_served_site() {
         ];
         expect![[r#"
             ! blog.example.com/admin goes down
-                  Access (no application): requests return 503 until the route's login exists; if that lasts, see the route's Events
-            Plan: 0 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked; 1 host goes down (1)
+                Why      Access (no application): requests return 503 until the route's login exists; if that lasts, see the route's Events
+                Admits   anybody, without a login
+                Path     /admin is new, and goes to a fixed answer with status 503
+            Plan: 1 resource is blocked, 1 path goes down. 1 write to Cloudflare. (1)
             gate: ["--fail-on down: blog.example.com/admin would go down"]
             edge: [Some(Public), None]
 
+            ~ blog.example.com changes
+                Admits   at /: anybody, without a login
+                Admits   at /admin: bob@example.com
+                Path     /admin goes to Service default/web:80, in place of a fixed answer with status 503
+                Login    cloudflared starts to check it at /admin
             + bob@example.com gains blog.example.com/admin
-            Plan: 1 to create, 1 to change, 0 to delete (2)
+            Plan: 1 host changes, 1 user gains access. 2 writes to Cloudflare. (2)
             gate: []
             edge: [Some(Public), Some(Login)]
 
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+            ~ blog.example.com changes
+                Admits   at /: anybody, without a login
+                Admits   at /admin: bob@example.com
+                Path     /admin is removed, and went to Service default/web:80
+            Plan: 1 host changes. 1 write to Cloudflare. (2)
             gate: []
             edge: [Some(Public), Some(Login)]
 
             ! blog.example.com/admin becomes public
-                  no Access application covers it
-            Plan: 0 to create, 1 to change, 1 to delete, 1 to update in Kubernetes only; 1 host becomes public (2)
+                Why      no Access application covers it
+                Admits   anybody, without a login
+                Path     /admin is new, and goes to Service default/web:80
+            Plan: 1 path becomes public. 2 writes to Cloudflare. (2)
             gate: ["--fail-on public: strangers would no longer be kept out of blog.example.com/admin; require a login that names its users, or pass --allow-public for a host or path that is meant to be public"]
             edge: [Some(Public), Some(Public)]
 
@@ -80,20 +93,27 @@ fn a_path_is_opened_and_closed_again() {
         ];
         expect![[r#"
             ! blog.example.com/admin becomes public
-                  its policy "kflare.dev/public" lets everyone bypass Access
-            Plan: 1 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only; 1 host becomes public (2)
+                Why      its policy "kflare.dev/public" lets everyone bypass Access
+                Admits   at /admin: anybody, without a login
+                Admits   at /: bob@example.com
+                Path     /admin is new, and goes to Service default/web:80
+            Plan: 1 path becomes public. 2 writes to Cloudflare. (2)
             gate: ["--fail-on public: strangers would no longer be kept out of blog.example.com/admin; require a login that names its users, or pass --allow-public for a host or path that is meant to be public"]
             edge: [Some(Login), Some(Public)]
 
             ~ blog.example.com/admin gets a login
-                  only the users that its policies name can log in
-            Plan: 0 to create, 1 to change, 1 to delete; 1 host gets a login (2)
+                Admits   bob@example.com
+                Login    cloudflared starts to check it at /admin
+            Plan: 1 path gets a login. 2 writes to Cloudflare. (2)
             gate: []
             edge: [Some(Login), Some(Login)]
 
             ! blog.example.com/ becomes public
-                  no Access application covers it
-            Plan: 0 to create, 2 to change, 0 to delete; 1 host becomes public (2)
+                Why      no Access application covers it
+                Admits   at /: anybody, without a login
+                Admits   at /admin: bob@example.com
+                Login    cloudflared stops checking it
+            Plan: 1 path becomes public, 1 resource to change. 2 writes to Cloudflare. (2)
             gate: ["--fail-on public: strangers would no longer be kept out of blog.example.com/; require a login that names its users, or pass --allow-public for a host or path that is meant to be public"]
             edge: [Some(Public), Some(Login)]
 
@@ -118,11 +138,17 @@ fn an_application_that_is_deleted_with_its_route_stays() {
         resource("AccessApplication", "admin", spec) + &route("admin", "/admin", "kflare.dev/access: admin");
     serving(&(route("site", "/", "") + &admin), false, async |world| {
         expect![[r#"
-            Plan: 0 to create, 1 to change, 0 to delete, 1 blocked; cloudflared stops checking the login of 1 path (1)
+            ~ blog.example.com changes
+                Admits   at /: anybody, without a login
+                Admits   at /admin: me@example.com
+                Path     /admin is removed, and went to Service default/web:80
+                Login    cloudflared stops checking it at blog.example.com/admin
+            Plan: 1 resource is blocked, 1 host changes. 1 write to Cloudflare. (1)
             gate: []
             edge: [Some(Public), Some(Login)]
 
-        "#]].assert_eq(&story(world, &[Delete(admin.clone())]).await);
+        "#]]
+        .assert_eq(&story(world, &[Delete(admin.clone())]).await);
     });
 }
 
@@ -135,8 +161,10 @@ fn a_plan_of_everything_lists_the_paths_that_an_upgrade_opens() {
         let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
         expect![[r#"
             ! blog.example.com/hook becomes public
-                  its policy "kflare.dev/public" lets everyone bypass Access
-            Plan: 1 to create, 0 to change, 0 to delete; 1 host becomes public (2)
+                Why      its policy "kflare.dev/public" lets everyone bypass Access
+                Admits   at /hook: anybody, without a login
+                Admits   at /: bob@example.com
+            Plan: 1 path becomes public. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&findings));
     });

@@ -22,7 +22,7 @@ fn wiki(login: &str) -> String {
 /// The resources of a plan and its view, which must pass every gate.
 fn said(findings: &Findings) -> String {
     let failures = failures(findings, &[FailOn::Down, FailOn::Public, FailOn::NewPublic], "");
-    let entries: String = text::entries(findings, Style::default()).map(|(_, entry)| entry).collect();
+    let entries = part(findings, &[Section::Resources]);
     assert_eq!(failures, [""; 0], "{entries}{}", view(findings));
     entries + &view(findings)
 }
@@ -32,19 +32,13 @@ fn the_application_is_shown_before_it_exists() {
     serving("", false, async |world| {
         let edit = Apply(wiki("bob@example.com, @example.org, staff"));
         expect![[r#"
-            + AccessApplication default/wiki.example.com
-                  will be created in Cloudflare
-                    domain: "wiki.example.com"
-                    name: "wiki.example.com"
-                    destinations: [{"type":"public","uri":"wiki.example.com"}]
-                    policies: [{"decision":"allow","include":[{"email":{"email":"bob@example.com"}},{"email_domain":{"domain":"example.org"}}],"name":"kflare.dev/login","precedence":1,"session_duration":""},{"id":"<ID of AccessPolicy default/staff>","precedence":2}]
-                    type: "self_hosted"
             + wiki.example.com is new, behind a login
-                  only the users that its policies name can log in
-            + @example.org gains wiki.example.com
-            + bob@example.com gains wiki.example.com
-            Plan: 3 to create, 2 to change, 0 to delete, 1 to update in Kubernetes only (2)
-        "#]].assert_eq(&said(&plan_of(world, &edit).await));
+                Admits   @example.org, bob@example.com, me@example.com
+                Goes to  Service default/web:80, through the tunnel edge
+                DNS      a new CNAME in example.com
+            Plan: 1 new host. 4 writes to Cloudflare. (2)
+        "#]]
+        .assert_eq(&said(&plan_of(world, &edit).await));
         carry_out(world, &edit).await;
         assert_eq!(Edge::new(&world.kubernetes, &world.cloudflare).visit(WIKI, "/"), Some(Entry::Login));
         assert!(plan_of(world, &edit).await.is_at_rest());
@@ -87,18 +81,14 @@ fn an_edit_of_the_annotation_speaks_of_people() {
         add_to_dashboard(world, "crm.example.com", &json!({ "email": { "email": "bob@example.com" } }));
         let edit = Apply(wiki("Ann@example.com, carol@example.com, staff,"));
         expect![[r#"
-            ~ AccessApplication default/wiki.example.com
-                  policies:
-                    + "<ID of AccessPolicy default/staff>"
-                    ~ {"name":"kflare.dev/login",...}
-                        include:
-                          - {"email":{"email":"bob@example.com"}}
-                          + {"email":{"email":"carol@example.com"}}
+            ~ wiki.example.com changes
+                Admits   ann@example.com, carol@example.com, me@example.com
+                Login    AccessApplication default/wiki.example.com changes
             - bob@example.com loses wiki.example.com, and keeps crm.example.com
-                  an open session can last up to 24h, unless you revoke it in the dashboard
+                an open session can last up to 24h, unless you revoke it in the dashboard
             + carol@example.com gains wiki.example.com
             + me@example.com gains wiki.example.com, and keeps shop.example.com
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+            Plan: 1 host changes, 1 user loses access, 2 users gain access. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&said(&plan_of(world, &edit).await));
     });
@@ -140,13 +130,13 @@ fn the_application_is_deleted_with_its_last_route() {
         pruned.refuse_data_loss();
         assert_eq!(said(&deleted), said(&pruned));
         expect![[r#"
-            - AccessApplication default/wiki.example.com
-                  will delete wiki.example.com from Cloudflare
-                  Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
-              wiki.example.com is withdrawn
-                  no manifest asks for it
+            - wiki.example.com is withdrawn
+                Why      no manifest asks for it
+                Went to  Service default/web:80, through the tunnel edge
+                DNS      its CNAME record in example.com is deleted
             - bob@example.com loses wiki.example.com, and keeps no host
-            Plan: 0 to create, 1 to change, 3 to delete (2)
-        "#]].assert_eq(&said(&deleted));
+            Plan: 1 host is withdrawn, 1 user loses access. 3 writes to Cloudflare. (2)
+        "#]]
+        .assert_eq(&said(&deleted));
     });
 }

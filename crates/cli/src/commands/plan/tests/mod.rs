@@ -20,6 +20,7 @@ mod gitops;
 mod hostile;
 mod ingresses;
 pub(crate) mod job;
+mod layout;
 mod limits;
 mod lists;
 mod login_paths;
@@ -56,6 +57,7 @@ use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingCo
 use plan::routing::model::sources::SourceSettings;
 
 use super::action::Action;
+use super::text::Section;
 use super::*;
 
 /// The inputs of a test plan.
@@ -136,7 +138,20 @@ async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Re
     let planner = Planner { inventory, cloudflare, config: &config, now, resumes: ask.resumes };
     let found = Box::pin(planner.find(question)).await;
     assert_eq!(writes(), before, "a plan writes");
-    Ok(found?)
+    let found = found?;
+    layout::assert_readable(&found, ask.manifests);
+    Ok(found)
+}
+
+/// Some sections of a plan's text, without line breaks inside its sentences.
+fn part(findings: &Findings, sections: &[Section]) -> String {
+    let all = text::Document::of(findings, Style::default(), None).sections;
+    sections.iter().filter_map(|section| all.get(section).cloned()).collect()
+}
+
+/// The last line of a plan's text.
+fn conclusion(findings: &Findings) -> String {
+    text::Document::of(findings, Style::default(), None).conclusion
 }
 
 /// Returns the JSON output of a plan for applying manifests.

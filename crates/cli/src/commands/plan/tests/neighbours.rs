@@ -32,7 +32,7 @@ fn one_of_two_new_policies_is_refused() {
             )
         };
         let text = changes(world, Ask::apply(&(spf("a") + &spf("b")))).await;
-        assert!(text.contains("1 to create") && text.contains("merge the two"), "{text}");
+        assert!(text.contains("1 resource to create") && text.contains("merge the two"), "{text}");
     });
 }
 

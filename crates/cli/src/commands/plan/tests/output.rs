@@ -58,29 +58,29 @@ fn a_tree_from_nothing() {
         shows(
             &findings,
             &expect![[r#"
-                  CloudflareAccount main  a.yaml:6
-                      will protect Secret kflare-system/cloudflare-token from deletion
-                + Zone default/example-com  a.yaml:21
-                      will be created in Cloudflare
-                        name: "example.com"
-                        type: "full"
-                        account.id: "<ID of CloudflareAccount main>"
-                + DNSRecord default/sip  a.yaml:16
-                      will be created in Cloudflare
-                        name: "sip.example.com"
-                        type: "SRV"
-                        data: {"port":5060,"priority":1,"target":"sip.example.net","weight":5}
-                        ttl: 1
-                + DNSRecord default/www  a.yaml:11
-                      will be created in Cloudflare
-                        name: "www.example.com"
-                        type: "A"
-                        content: "192.0.2.1"
-                        ttl: 1
-                        proxied: false
+                Summary
+                + 3 resources to create: DNSRecord default/sip, DNSRecord default/www, Zone default/example-com
 
-                Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only.
-                kflare would send 2 writes to Cloudflare and 8 patches to Kubernetes. Planning took 5 reads.
+                + Zone default/example-com is created (a.yaml:21)
+                    name: example.com
+                    type: full
+                + DNSRecord default/sip is created (a.yaml:16)
+                    name: sip.example.com
+                    type: SRV
+                    data:
+                      port: 5060
+                      priority: 1
+                      target: sip.example.net
+                      weight: 5
+                    ttl: 1
+                + DNSRecord default/www is created (a.yaml:11)
+                    name: www.example.com
+                    type: A
+                    content: "192.0.2.1"
+                    ttl: 1
+                    proxied: false
+
+                Plan: 3 resources to create. 2 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);
@@ -112,19 +112,17 @@ fn a_changed_ttl_and_nothing_else() {
             &same,
             &expect![[r#"
                 No changes.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
             "#]],
         );
         let changed = ask(world, Ask::apply(&after)).await.unwrap();
         shows(
             &changed,
             &expect![[r#"
-                ~ DNSRecord default/www  a.yaml:1
-                      ttl: 120 -> 300
-                      comment: "mine" -> (not set)
+                ~ DNSRecord default/www changes (a.yaml:1)
+                    ttl: 120 -> 300
+                    comment: mine -> (not set)
 
-                Plan: 0 to create, 1 to change, 0 to delete.
-                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
+                Plan: 1 resource to change. 1 write to Cloudflare.
             "#]],
         );
     });
@@ -169,24 +167,33 @@ fn adoption_conflict_pause_and_a_missing_parent() {
         shows(
             &findings,
             &expect![[r#"
-                ! DNSRecord default/lost  a.yaml:16
-                      ZoneNotFound: Zone default/example-org does not exist: create it, or correct spec.zoneRef, which takes deleting this resource and applying it again
-                = DNSRecord default/old  a.yaml:1
-                      will adopt existing object A old.example.com 192.0.2.1
-                      ttl: 120 -> 300
-                | DNSRecord default/still  a.yaml:6
-                      will be created in Cloudflare
-                        name: "still.example.com"
-                        type: "A"
-                        content: "192.0.2.1"
-                        ttl: 1
-                        proxied: false
-                      paused by annotation kflare.dev/paused, so this takes effect only once you remove it
-                ! DNSRecord default/taken  a.yaml:11
-                      AlreadyExists: a matching object already exists in Cloudflare (A taken.example.com 192.0.2.1, ID adf21c0341a4dfca3200c2668f4b0412), and this resource does not manage it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
+                Summary
+                ! 2 resources are blocked: DNSRecord default/lost, DNSRecord default/taken
+                = 1 resource to adopt: DNSRecord default/old
+                | 1 resource is paused: DNSRecord default/still
 
-                Plan: 1 to create, 1 to change, 0 to delete, 1 to adopt, 2 blocked, 1 paused.
-                kflare would send 1 write to Cloudflare and 3 patches to Kubernetes. Planning took 6 reads.
+                ! DNSRecord default/lost is blocked (a.yaml:16)
+                    ZoneNotFound: Zone default/example-org does not exist: create it, or correct spec.zoneRef, which
+                      takes deleting this resource and applying it again
+                ! DNSRecord default/taken is blocked (a.yaml:11)
+                    AlreadyExists: a matching object already exists in Cloudflare (A taken.example.com 192.0.2.1, ID
+                      adf21c0341a4dfca3200c2668f4b0412), and this resource does not manage it; annotate the
+                      DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the
+                      spec
+
+                = DNSRecord default/old is adopted (a.yaml:1)
+                    will adopt existing object A old.example.com 192.0.2.1
+                    ttl: 120 -> 300
+                | DNSRecord default/still is paused (a.yaml:6)
+                    paused by annotation kflare.dev/paused, so this takes effect only once you remove it
+                    will be created in Cloudflare:
+                    name: still.example.com
+                    type: A
+                    content: "192.0.2.1"
+                    ttl: 1
+                    proxied: false
+
+                Plan: 2 resources are blocked, 1 resource to adopt, 1 resource is paused. 1 write to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
@@ -208,37 +215,47 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
         shows(
             &all,
             &expect![[r#"
-                ! Zone default/example-com  a.yaml:1
-                      InUse: the deletion would also destroy DNSRecord A kept.example.com 192.0.2.2; annotate the Zone with kflare.dev/deletion-policy: retain to keep everything in Cloudflare, or with kflare.dev/deletion-policy: delete to delete it anyway
-                  DNSRecord default/kept  a.yaml:11
-                      will be deleted from Kubernetes and retained in Cloudflare
-                - DNSRecord default/www  a.yaml:6
-                      will delete A www.example.com 192.0.2.1 from Cloudflare
+                Summary
+                ! 1 resource is blocked: Zone default/example-com
+                - 1 host is withdrawn: www.example.com
+                  1 host stays without a manifest: kept.example.com
+                - 1 resource to delete: DNSRecord default/www
+                  1 resource to retain: DNSRecord default/kept
 
-                Visitors
-                  www.example.com is withdrawn
-                      no manifest asks for it
+                ! Zone default/example-com is blocked (a.yaml:1)
+                    InUse: the deletion would also destroy DNSRecord A kept.example.com 192.0.2.2; annotate the Zone
+                      with kflare.dev/deletion-policy: retain to keep everything in Cloudflare, or with
+                      kflare.dev/deletion-policy: delete to delete it anyway
+
+                - www.example.com is withdrawn
+                    Why      no manifest asks for it
                   kept.example.com stays published without a manifest
 
-                Plan: 0 to create, 0 to change, 1 to delete, 1 to retain, 1 blocked.
-                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 28 reads.
+                - DNSRecord default/www is deleted (a.yaml:6)
+                    will delete A www.example.com 192.0.2.1 from Cloudflare
+                  DNSRecord default/kept is removed (a.yaml:11)
+                    will be deleted from Kubernetes and retained in Cloudflare
+
+                Plan: 1 resource is blocked, 1 host is withdrawn, 1 host stays without a manifest, 1 resource to
+                      delete, 1 resource to retain. 1 write to Cloudflare.
             "#]],
         );
         let zone = ask(world, Ask::delete(&format!("{ZONE}{www}"))).await.unwrap();
         shows(
             &zone,
             &expect![[r#"
-                ! Zone default/example-com  a.yaml:1
-                      InUse: waiting for DNSRecord default/kept; the deletion continues once nothing uses this Zone; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
-                - DNSRecord default/www  a.yaml:6
-                      will delete A www.example.com 192.0.2.1 from Cloudflare
+                ! Zone default/example-com is blocked (a.yaml:1)
+                    InUse: waiting for DNSRecord default/kept; the deletion continues once nothing uses this Zone;
+                      to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete
+                      them
 
-                Visitors
-                  www.example.com is withdrawn
-                      no manifest asks for it
+                - www.example.com is withdrawn
+                    Why      no manifest asks for it
 
-                Plan: 0 to create, 0 to change, 1 to delete, 1 blocked.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
+                - DNSRecord default/www is deleted (a.yaml:6)
+                    will delete A www.example.com 192.0.2.1 from Cloudflare
+
+                Plan: 1 resource is blocked, 1 host is withdrawn, 1 resource to delete. 1 write to Cloudflare.
             "#]],
         );
         let unknown = ask(world, Ask::delete(&record("gone", "type: A, content: 192.0.2.1"))).await.unwrap();
@@ -246,8 +263,8 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
             &unknown,
             &expect![[r#"
                 Note: DNSRecord default/gone is not in the cluster.
+
                 No changes.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 0 reads.
             "#]],
         );
     });
@@ -270,12 +287,11 @@ fn drift_shows_without_any_manifest() {
         shows(
             &findings,
             &expect![[r#"
-                ~ DNSRecord default/www
-                      content: "192.0.2.9" -> "192.0.2.1"
-                      proxied: false -> true
+                ~ DNSRecord default/www changes
+                    content: "192.0.2.9" -> "192.0.2.1"
+                    proxied: false -> true
 
-                Plan: 0 to create, 1 to change, 0 to delete.
-                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
+                Plan: 1 resource to change. 1 write to Cloudflare.
             "#]],
         );
     });
@@ -294,21 +310,20 @@ fn without_a_cluster_what_exists_counts_as_ones_own() {
         shows(
             &findings,
             &expect![[r#"
-                  Zone default/example-com  a.yaml:6
-                      assumed to own existing object example.com (cannot be checked without a cluster)
-                + DNSRecord default/api  a.yaml:16
-                      will be created in Cloudflare
-                        name: "api.example.com"
-                        type: "AAAA"
-                        content: "2001:db8::1"
-                        ttl: 1
-                        proxied: false
-                ~ DNSRecord default/www  a.yaml:11
-                      assumed to own existing object A www.example.com 192.0.2.7 (cannot be checked without a cluster)
-                      content: "192.0.2.1" -> "192.0.2.7"
+                + DNSRecord default/api is created (a.yaml:16)
+                    name: api.example.com
+                    type: AAAA
+                    content: 2001:db8::1
+                    ttl: 1
+                    proxied: false
+                ~ DNSRecord default/www changes (a.yaml:11)
+                    assumed to own existing object A www.example.com 192.0.2.7 (cannot be checked without a cluster)
+                    content: "192.0.2.1" -> "192.0.2.7"
+                  Zone default/example-com (a.yaml:6)
+                    assumed to own existing object example.com (cannot be checked without a cluster)
 
-                Plan: 1 to create, 1 to change; deletions are unknown without a cluster.
-                kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
+                Plan: 1 resource to create, 1 resource to change. 1 write to Cloudflare. Deletions are unknown
+                      without a cluster.
             "#]],
         );
     });
@@ -356,6 +371,8 @@ fn what_is_only_marked_says_with_what() {
         removed: vec!["annotation kflare.dev/creating".to_owned()],
     };
     let finding = finding::Finding {
+        specs: Default::default(),
+        login_host: None,
         doubt: None,
         name: None,
         losses: Default::default(),
@@ -371,7 +388,8 @@ fn what_is_only_marked_says_with_what() {
     };
     let findings = Findings { objects: vec![finding], has_cluster: true, ..Findings::default() };
     let said = "set finalizer kflare.dev/finalizer; remove annotation kflare.dev/creating (Kubernetes only)";
-    let text = text::render(&findings, Style::default());
+    assert!(!text::changes(&findings, Style::default()).contains("finalizer"));
+    let text = text::changes(&findings, Style { verbose: true, ..Style::default() });
     assert!(text.contains(said), "{text}");
     assert_eq!((findings.counts().mark, json::render(&findings)["summary"]["mark"].clone()), (1, json!(1)));
     let action = &json::render(&findings)["objects"][0]["actions"][0];
@@ -389,11 +407,7 @@ fn a_plan_that_only_marks_says_so_in_its_summary() {
         shows(
             &findings,
             &expect![[r#"
-                  CloudflareAccount main  (also without these manifests)
-                      set finalizer kflare.dev/finalizer (Kubernetes only)
-
-                Plan: 0 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only.
-                kflare would send 0 writes to Cloudflare and 1 patch to Kubernetes. Planning took 3 reads.
+                Plan: only kflare's own bookkeeping, which --verbose shows. 0 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);

@@ -59,10 +59,10 @@ fn a_removed_person_keeps_the_logins_that_the_plan_does_not_touch() {
         expect![[r#"
             - bob@example.com loses grafana.example.com and wiki.example.com, and keeps billing.example.com and crm.example.com
             - dave@example.com loses grafana.example.com and wiki.example.com, and keeps no host
-                  an open session can last up to 720h, unless you revoke it in the dashboard
+                an open session can last up to 720h, unless you revoke it in the dashboard
             + carol@example.com gains grafana.example.com and wiki.example.com
               AccessGroup default/team changes, and protects grafana.example.com, wiki.example.com
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+            Plan: 2 users lose access, 1 user gains access, 1 resource to change. 1 write to Cloudflare. (2)
         "#]].assert_eq(&view(&findings));
         let visitors = &json::render(&findings)["visitors"];
         expect![[r#"{"address":"bob@example.com","change":"removed","gains":[],"keeps":["billing.example.com","crm.example.com"],"loses":["grafana.example.com","wiki.example.com"],"mayGain":[],"mayKeep":[]}"#]].assert_eq(&visitors["people"][0].to_string());
@@ -72,9 +72,9 @@ fn a_removed_person_keeps_the_logins_that_the_plan_does_not_touch() {
         add_to_dashboard(world, "hr.example.org", &json!({ "geo": { "country_code": "DE" } }));
         expect![[r#"
             - dave@example.com loses grafana.example.com and wiki.example.com, and may keep hr.example.org
-                  an open session can last up to 720h, unless you revoke it in the dashboard
+                an open session can last up to 720h, unless you revoke it in the dashboard
               AccessGroup default/team changes, and protects grafana.example.com, wiki.example.com
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Apply(group("ann bob"))).await));
     });
@@ -101,18 +101,18 @@ fn a_removal_that_changes_nothing_says_so_and_a_move_to_a_policy_does_not() {
         expect![[r#"
             - bob@example.com is removed, but keeps wiki.example.com
               AccessGroup default/team changes, and protects wiki.example.com
-            Plan: 0 to create, 1 to change, 0 to delete (2)
-            Plan: 1 to create, 1 to change, 0 to delete (2)
+            Plan: 1 resource to change. 1 write to Cloudflare. (2)
+            Plan: 1 resource to create, 1 resource to change. 2 writes to Cloudflare. (2)
             - @example.org loses wiki.example.com, and keeps no host
-                  an open session can last up to 24h, unless you revoke it in the dashboard
+                an open session can last up to 24h, unless you revoke it in the dashboard
             + ann@example.com is added, but gains no host, and keeps wiki.example.com
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
             - ann@example.com loses wiki.example.com, and keeps no host
-                  an open session can last up to 24h, unless you revoke it in the dashboard
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+                an open session can last up to 24h, unless you revoke it in the dashboard
+            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
             - ann@example.com loses wiki.example.com, and keeps no host
-                  an open session can last up to 24h, unless you revoke it in the dashboard
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+                an open session can last up to 24h, unless you revoke it in the dashboard
+            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&said);
     });
@@ -129,19 +129,22 @@ fn a_host_that_comes_or_goes_lists_only_the_people_whom_it_names() {
         }
         expect![[r#"
             + crm.example.com is new, behind a login
-                  only the users that its policies name can log in
-            + carol@example.com gains crm.example.com
-            Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only (2)
-              wiki.example.com is withdrawn
-                  no manifest asks for it
+                Admits   ann@example.com, bob@example.com, carol@example.com
+                Goes to  Service default/web:80, through the tunnel edge
+                DNS      a new CNAME in example.com
+            Plan: 1 new host, 1 resource to create. 3 writes to Cloudflare. (2)
+            - wiki.example.com is withdrawn
+                Why      no manifest asks for it
+                Went to  Service default/web:80, through the tunnel edge
+                DNS      its CNAME record in example.com is deleted
             - guest@example.com loses wiki.example.com, and keeps no host
-            Plan: 0 to create, 1 to change, 3 to delete (2)
+            Plan: 1 host is withdrawn, 1 user loses access, 1 resource to delete. 3 writes to Cloudflare. (2)
             ! wiki.example.com/admin goes down
-                  Access (AccessApplication default/admin): cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation kflare.dev/access or the address of the route's application
+                Why      Access (AccessApplication default/admin): cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation kflare.dev/access or the address of the route's application
             - bob@example.com loses wiki.example.com/admin, and keeps docs.example.com and wiki.example.com
             - guest@example.com loses wiki.example.com/admin, and keeps wiki.example.com
-                  an open session can last up to 24h, unless you revoke it in the dashboard
-            Plan: 1 to create, 0 to change, 0 to delete; 1 host goes down (2)
+                an open session can last up to 24h, unless you revoke it in the dashboard
+            Plan: 1 path goes down, 2 users lose access, 1 resource to create. 1 write to Cloudflare. (2)
         "#]].assert_eq(&said);
     });
 }
@@ -163,12 +166,11 @@ fn a_group_from_the_dashboard_is_read_or_else_may_admit() {
         said += &view(&findings);
         expect![[r#"
             - bob@example.com loses wiki.example.com, and keeps crm.example.com
-                  an open session can last up to 24h, unless you revoke it in the dashboard
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+                an open session can last up to 24h, unless you revoke it in the dashboard
+            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
             - bob@example.com loses wiki.example.com, may keep crm.example.com, and may keep what could not be read
-                  an open session can last up to 24h, unless you revoke it in the dashboard
-              changes in the dashboard may be missed: cannot read the Access groups: the token may lack "Access: Organizations, Identity Providers, and Groups: Read": Authentication error (10000)
-            Plan: 0 to create, 1 to change, 0 to delete (2)
+                an open session can last up to 24h, unless you revoke it in the dashboard
+            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
         "#]].assert_eq(&said);
     });
 }

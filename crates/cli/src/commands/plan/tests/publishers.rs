@@ -45,23 +45,20 @@ fn a_plan_shows_the_records_that_a_service_changes() {
         let findings =
             ask(world, Ask { prune: Some("app=a"), ..Ask::apply(&manifests.concat()) }).await.unwrap();
         expect![[r#"
-            ~ DNSPublisher edge
-                  - A old.example.com: 192.0.2.9
-                  - TXT a-old.example.com (ownership)
-                  ~ A web.example.com: content: "192.0.2.1" -> "192.0.2.2"
-                  + CNAME new.example.com: lb.example.net, proxied
-                  + TXT cname-new.example.com (ownership)
+            ! new.example.com is new and public
+                Why      no AccessApplication covers it
+            - old.example.com is withdrawn
+                Why      no manifest asks for it
+
+            ~ DNSPublisher edge changes
+                - A old.example.com: 192.0.2.9
+                ~ A web.example.com: content: "192.0.2.1" -> "192.0.2.2"
+                + CNAME new.example.com: lb.example.net, proxied
 
             Note: DNSPublisher edge leaves pending.example.com of Service default/pending as it is, because it has no address or target.
             Note: Service default/typo: host "typo.example.org": it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher.
 
-            Visitors
-            ! new.example.com is new and public
-                  no AccessApplication covers it
-              old.example.com is withdrawn
-                  no manifest asks for it
-
-            Plan: 2 to create, 1 to change, 2 to delete; 1 host is new and public.
+            Plan: 1 new public host, 1 host is withdrawn, 1 record to delete, 1 record to create, 1 record to change. 1 write to Cloudflare.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
         let findings = ask(world, Ask::delete(&web("192.0.2.1"))).await.unwrap();
         let publisher = json::render(&findings)["objects"]

@@ -88,7 +88,7 @@ fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
             "{said}"
         );
         guarded.refuse_data_loss();
-        assert!(!guarded.is_refused, "a record holds no data");
+        assert!(guarded.refusals.is_empty(), "a record holds no data");
         apply(
             world,
             &ZONE.replacen(
@@ -99,25 +99,31 @@ fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
         );
         let mut findings = ask(world, Ask::delete(&manifests)).await.unwrap();
         expect![[r#"
-            - Zone default/example-com  a.yaml:1
-                  will delete example.com from Cloudflare
-                  Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
-                  Lost with it:
-                    - DNSRecord A kept.example.com 192.0.2.2
-                    - DNSRecord TXT example.com v=spf1 -all
-                    - WAFCustomRule "Block bots"
-                  Not checked: whether this affects any WorkerRoute (the token may not read them)
-              DNSRecord default/kept  a.yaml:11
-                  will be deleted from Kubernetes and retained in Cloudflare
-            - DNSRecord default/www  a.yaml:6
-                  will delete A www.example.com 192.0.2.1 from Cloudflare
+            Summary
+            - 1 change destroys data: Zone default/example-com
+            - 2 hosts are withdrawn: kept.example.com, www.example.com
+            - 2 resources to delete: DNSRecord default/www, Zone default/example-com
+              1 resource to retain: DNSRecord default/kept
 
-            Visitors
-              kept.example.com is withdrawn
-              www.example.com is withdrawn
-                  no manifest asks for it
+            - Zone default/example-com is deleted (a.yaml:1)
+                will delete example.com from Cloudflare
+                Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
+                Lost with it:
+                  - DNSRecord A kept.example.com 192.0.2.2
+                  - DNSRecord TXT example.com v=spf1 -all
+                  - WAFCustomRule "Block bots"
+                Not checked: whether this affects any WorkerRoute (the token may not read them)
 
-            Plan: 0 to create, 0 to change, 2 to delete, 1 to retain, 3 more objects lost.
+            - kept.example.com is withdrawn
+            - www.example.com is withdrawn
+                Why      no manifest asks for it
+
+            - DNSRecord default/www is deleted (a.yaml:6)
+                will delete A www.example.com 192.0.2.1 from Cloudflare
+              DNSRecord default/kept is removed (a.yaml:11)
+                will be deleted from Kubernetes and retained in Cloudflare
+
+            Plan: 1 change destroys data, 2 hosts are withdrawn, 2 resources to delete, 1 resource to retain, 3 more objects lost. 2 writes to Cloudflare.
         "#]]
         .assert_eq(&text(&findings));
         let plan = json::render(&findings);
@@ -159,17 +165,16 @@ fn prune_deletes_only_what_matches_and_no_manifest_defines() {
         let manifests = format!("{remaining}{successor}");
         let findings = ask(world, Ask { prune: Some("app=dns"), ..Ask::apply(&manifests) }).await.unwrap();
         expect![[r#"
-            - DNSRecord default/removed  (pruned)
-                  will delete CNAME removed.example.com a.example.net from Cloudflare
-            + DNSRecord default/successor  a.yaml:11
-                  will be created in Cloudflare
-                    name: "removed.example.com"
-                    type: "A"
-                    content: "192.0.2.1"
-                    ttl: 1
-                    proxied: false
+            - DNSRecord default/removed is deleted (pruned)
+                will delete CNAME removed.example.com a.example.net from Cloudflare
+            + DNSRecord default/successor is created (a.yaml:11)
+                name: removed.example.com
+                type: A
+                content: "192.0.2.1"
+                ttl: 1
+                proxied: false
 
-            Plan: 1 to create, 0 to change, 1 to delete.
+            Plan: 1 resource to delete, 1 resource to create. 1 write to Cloudflare.
         "#]]
         .assert_eq(&text(&findings));
         let plan = json::render(&findings);
@@ -209,18 +214,17 @@ fn text_from_users_stays_inside_code_blocks() {
         expect![[r####"
             ### kflare plan
 
-            **Plan: 1 to create, 0 to change, 0 to delete.**
+            **Plan: 1 resource to create. 1 write to Cloudflare.**
 
-            #### Changes
+            #### Resources
 
             `````diff
-            + DNSRecord default/a  a.yaml:1
-                  will be created in Cloudflare
-                    name: "a.example.com"
-                    type: "TXT"
-                    content: "\"```` </details> @team <img src=x>\""
-                    ttl: 1
-                    comment: "[a](b) `"
+            + DNSRecord default/a is created (a.yaml:1)
+                name: a.example.com
+                type: TXT
+                content: "\"```` </details> @team <img src=x>\""
+                ttl: 1
+                comment: "[a](b) `"
             `````
 
             #### Notes
@@ -228,8 +232,6 @@ fn text_from_users_stays_inside_code_blocks() {
             ````diff
             Note: skipped 1 object of an unrelated kind: X \u{a}```\u{a}# @all.
             ````
-
-            kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 4 reads.
         "####]]
         .assert_eq(&markdown::render(&ask(world, Ask::apply(&manifests)).await.unwrap(), false));
     });

@@ -179,10 +179,11 @@ fn a_message_that_blocks_many_resources_is_counted() {
         let records: String =
             (0..9).map(|n| record(&format!("r{n}"), "type: A, content: 192.0.2.1")).collect();
         let findings = ask(world, Ask::apply(&records)).await.unwrap();
-        for shown in [text::render(&findings, Style::default()), markdown::render(&findings, false)] {
+        for shown in [text::changes(&findings, Style::default()), markdown::render(&findings, false)] {
             assert_eq!(shown.matches("! DNSRecord").count(), 1, "{shown}");
             assert!(
-                shown.contains("and 6 more with the same message") && shown.contains("7 blocked"),
+                shown.contains("and 6 more with the same message")
+                    && shown.contains("7 resources are blocked"),
                 "{shown}"
             );
         }

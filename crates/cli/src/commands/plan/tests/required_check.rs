@@ -59,7 +59,7 @@ async fn gate_as(client: kube::Client, world: &World, flags: &[&str], manifests:
     let findings =
         Box::pin(planned_with(&arguments, manifests, Some(&cluster), world.ways().1)).await.unwrap();
     let passes = exit_code(&findings) != ExitCode::from(BLOCKED);
-    Verdict { passes, text: text::render(&findings, Style::default()) }
+    Verdict { passes, text: text::changes(&findings, Style::default()) }
 }
 
 pub(super) async fn gate(world: &World, flags: &[&str], manifests: &str) -> Verdict {
@@ -121,7 +121,7 @@ fn a_host_vanishes_only_if_the_list_names_it() {
         gate(world, &["--delete"], &mail).await.fails(&["mail to mx.example.com would no longer arrive"]);
         gate(world, &["--delete", "--allow-withdrawn", "mx.example.com"], &mail)
             .await
-            .passes(&["2 to delete"]);
+            .passes(&["2 resources to delete"]);
         let broken = ingress(CLASS, "typo", "");
         gate(world, &["--allow-withdrawn", HOST], &broken).await.fails(&["--fail-on down"]);
     });
@@ -139,7 +139,7 @@ fn a_deletion_that_was_confirmed_in_the_cluster_is_no_loss() {
         gate(world, &flags, &confirmed).await.fails(&["destroys data"]);
         gate(world, &[], &confirmed).await.passes(&[]);
         apply(world, &confirmed);
-        gate(world, &flags, &store()).await.passes(&["1 to delete"]);
+        gate(world, &flags, &store()).await.passes(&["1 resource to delete"]);
     });
 }
 
@@ -152,7 +152,7 @@ fn an_empty_store_is_no_loss_although_the_token_cannot_see_its_workers() {
             harness::world::TOKEN,
             token.with_permissions(permissions.map(|name| name.parse().unwrap())),
         );
-        gate(world, &["--delete"], &store()).await.passes(&["1 to delete", "Not checked"]);
+        gate(world, &["--delete"], &store()).await.passes(&["1 resource to delete", "Not checked"]);
         world.cloudflare.set_object("kv", "carts", &json!({"keys": 3})).unwrap();
         gate(world, &["--delete"], &store()).await.fails(&[]);
     });
@@ -202,7 +202,7 @@ fn a_host_whose_objects_are_retained_stays_published() {
             way.replace("}, spec: {", ", annotations: {kflare.dev/deletion-policy: retain}}, spec: {");
         installed(&retained, async |world| {
             let verdict = gate(world, &["--delete"], &retained).await;
-            verdict.passes(&["0 to delete", "shop.example.com", "published without a manifest"]);
+            verdict.passes(&["0 writes", "shop.example.com", "published without a manifest"]);
             if way.contains(RULE) {
                 let service = WEB.split("---").next().unwrap();
                 gate(world, &["--delete"], &format!("{service}{retained}")).await.fails(&[HOST]);
@@ -229,7 +229,7 @@ fn a_route_of_another_installation_is_not_judged() {
         }
         gate(world, &[], &ingress("nginx", "web", "")).await.passes(&[]);
         apply(world, &ingress("b", "web", ""));
-        gate(world, &[], &(ingress("b", "web", "") + &store())).await.passes(&["1 to create"]);
+        gate(world, &[], &(ingress("b", "web", "") + &store())).await.passes(&["1 resource to create"]);
         gate(world, &[], &ingress("nginx", "web", "")).await.fails(&["another kflare"]);
         gate(world, &["--delete"], &ingress("b", "web", "")).await.fails(&["another kflare"]);
         gate(world, &[], &WEB.replace("port: 80", "port: 81")).await.fails(&["another kflare"]);
@@ -247,7 +247,7 @@ fn what_the_job_may_not_read_fails_only_the_edits_that_may_affect_a_host() {
         ];
         for (is_denied, says) in gates {
             gate_as(denying(world, is_denied), world, &[], &service).await.fails(&[says]);
-            gate_as(denying(world, is_denied), world, &[], &store()).await.passes(&["1 to create"]);
+            gate_as(denying(world, is_denied), world, &[], &store()).await.passes(&["1 resource to create"]);
         }
     });
 }
@@ -294,7 +294,9 @@ fn a_pages_domain_becomes_public_with_its_record_and_not_with_any_other() {
     let site = resource("PagesProject", "docs", "name: docs, productionBranch: main")
         + &object(kinds::names::API_VERSION, "PagesDomain", "docs", domain);
     installed(&site, async |world| {
-        gate(world, &[], &record("note", "type: TXT, content: hello")).await.passes(&["1 to create"]);
+        gate(world, &[], &record("note", "type: TXT, content: hello"))
+            .await
+            .passes(&["1 resource to create"]);
         let own = record("docs", "type: CNAME, content: docs.pages.dev, proxied: true");
         gate(world, &[], &own).await.fails(&["strangers would reach docs.example.com"]);
     });
@@ -333,6 +335,6 @@ fn a_paused_custom_domain_that_is_not_attached_fails_no_other_edit() {
             "spec": spec,
         });
         world.kubernetes.apply(paused).unwrap();
-        gate(world, &[], &store()).await.passes(&["1 to create"]);
+        gate(world, &[], &store()).await.passes(&["1 resource to create"]);
     });
 }

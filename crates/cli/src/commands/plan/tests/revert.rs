@@ -21,7 +21,7 @@ fn a_replaced_record_is_in_the_plan_if_it_returns() {
         with_options("", "apply ../published_class/base.yaml", async |runner| {
             perform(runner, &format!("cf create record {HOST} {kind} content={content}")).await;
             serve(&mut runner.world, moved).await;
-            let shown = text::render(&plan_of(&mut runner.world, &revert).await, Style::default());
+            let shown = text::changes(&plan_of(&mut runner.world, &revert).await, Style::default());
             let says_so = |line: &str| line.contains(content) && line.contains("as before the adoption");
             assert_eq!(shown.lines().any(says_so), returns, "{shown}");
             carry_out(&mut runner.world, &revert).await;

@@ -43,7 +43,7 @@ fn a_host_without_an_ingress_has_no_backend() {
     in_world(Options { empty: true, ..Options::default() }, async |world| {
         let findings =
             ask(world, Ask { urls: &["https://www.example.com/"], ..Ask::apply("") }).await.unwrap();
-        let text = text::render(&findings, Style::default());
+        let text = text::changes(&findings, Style::default());
         assert!(text.contains("no Ingress or HTTPRoute serves this host") && !text.contains("404"), "{text}");
     });
 }
@@ -51,8 +51,10 @@ fn a_host_without_an_ingress_has_no_backend() {
 #[test]
 fn a_plan_of_everything_needs_no_crds_and_names_the_ingresses_that_it_leaves_out() {
     let without_flags = Options { ingress: None, ..options() };
-    for (options, expected) in [(options(), "^/api(/|$)"), (without_flags, "(default/app); to include them")]
-    {
+    for (options, expected) in [
+        (options(), "/api goes to Service default/api:8080"),
+        (without_flags, "(default/app); to include them"),
+    ] {
         in_world(options, async |world| {
             furnish(world);
             apply(world, SHOP);
@@ -61,7 +63,7 @@ fn a_plan_of_everything_needs_no_crds_and_names_the_ingresses_that_it_leaves_out
                 world.kubernetes.delete("CustomResourceDefinition", None, name).unwrap();
             }
             let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
-            let text = text::render(&findings, Style::default());
+            let text = text::changes(&findings, Style::default());
             assert!(text.contains(expected) && !text.contains("No changes"), "{text}");
             assert_eq!(code(&findings), CHANGES);
         });

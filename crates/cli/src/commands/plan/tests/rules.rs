@@ -47,7 +47,7 @@ fn a_rule_follows_the_items_of_its_list_without_a_warning() {
             .replace(", name: office}", ", name: office, items: [{ip: 192.0.2.1}]}");
         let both = rule("b", 20, "not ip.src in $office") + &list;
         let shown = text::changes(&ask(world, Ask::apply(&both)).await.unwrap(), Style::default());
-        assert!(shown.contains("Plan: 2 to create, 0 to change, 0 to delete."), "{shown}");
+        assert!(shown.contains("Plan: 2 resources to create."), "{shown}");
         apply(world, &both);
         run(world).await;
         assert!(world.kubernetes.list("Event").iter().all(|event| event["type"] == "Normal"));
@@ -61,27 +61,18 @@ fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() 
         let edits = [rule("c", 5, "ssl"), rule("d", 15, "not ssl")].concat();
         let findings = ask(world, Ask::apply(&edits)).await.unwrap();
         expect![[r#"
-            ~ WAFCustomRule default/c  a.yaml:2
-                  position: 4 -> 2
-            + WAFCustomRule default/d  a.yaml:7
-                  will be created in Cloudflare
-                    expression: "not ssl"
-                    enabled: true
-                    action: "block"
-                    ref: "kflare-bd49dbd4f1412392b3d60737d229a9da"
+            + WAFCustomRule default/d is created (a.yaml:7)
+                expression: not ssl
+                enabled: true
+                action: block
+                will run as rule 4 of 5, after WAFCustomRule default/a
+            ~ WAFCustomRule default/c changes (a.yaml:2)
+                position: 4 -> 2
+                will run as rule 2 of 5, after unmanaged rule "Allow the\u{1b}[31m office"
 
-            Rule order in example.com, phase http_request_firewall_custom
-                before  after
-                     1      1  unmanaged rule office "Allow the\u{1b}[31m office"
-              ~      4      2  WAFCustomRule default/c
-                     2      3  WAFCustomRule default/a
-              +      -      4  WAFCustomRule default/d
-                     3      5  WAFCustomRule default/b
+            Note: the plan cannot tell which visitors are stopped or redirected by WAFCustomRule default/c, WAFCustomRule default/d.
 
-            Visitors
-            ? this view cannot judge WAF and redirect rules: WAFCustomRule default/c, WAFCustomRule default/d
-
-            Plan: 1 to create, 1 to change, 0 to delete.
+            Plan: 1 resource to create, 1 resource to change. 2 writes to Cloudflare.
         "#]]
         .assert_eq(&text::changes(&findings, Style::default()));
         let phase = &json::render(&findings)["phases"][0];
@@ -91,9 +82,8 @@ fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() 
         );
         assert_eq!(phase["after"][3]["resource"]["name"], "d");
         let deletion = ask(world, Ask::delete(&rule("b", 20, "ssl"))).await.unwrap();
-        assert!(
-            text::changes(&deletion, Style::default()).contains("-      3      -  WAFCustomRule default/b")
-        );
+        let verbose = text::changes(&deletion, Style { verbose: true, ..Style::default() });
+        assert!(verbose.contains("-      3      -  WAFCustomRule default/b"), "{verbose}");
         let before = world.cloudflare.log().writes();
         apply(world, &edits);
         run(world).await;
@@ -103,7 +93,7 @@ fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() 
 }
 
 #[test]
-fn a_long_phase_shows_only_the_rules_near_a_change() {
+fn a_long_phase_shows_only_the_neighbour_of_a_change() {
     in_world(Options::default(), async |world| {
         deploy(
             world,
@@ -112,29 +102,17 @@ fn a_long_phase_shows_only_the_rules_near_a_change() {
         .await;
         let findings = ask(world, Ask::apply(&rule("r29", 21, "ssl"))).await.unwrap();
         expect![[r#"
-            + WAFCustomRule default/r29  a.yaml:2
-                  will be created in Cloudflare
-                    expression: "ssl"
-                    enabled: true
-                    action: "block"
-                    ref: "kflare-1d4da3094ce57af3f29e896bd47f7199"
-
-            Rule order in example.com, phase http_request_firewall_custom
-                before  after
-                     1      1  unmanaged rule office "Allow the\u{1b}[31m office"
-                     2      2  WAFCustomRule default/r0
-                     3      3  WAFCustomRule default/r1
-                     4      4  WAFCustomRule default/r2
-                     5      5  WAFCustomRule default/r3
-              +      -      6  WAFCustomRule default/r29
+            + WAFCustomRule default/r29 is created (a.yaml:2)
+                expression: ssl
+                enabled: true
+                action: block
+                will run as rule 6 of 6, after WAFCustomRule default/r3
 
             Note: cannot compare WAFCustomRule default/r29 with its manifest in the cluster: cannot create the rule: exceeded the maximum number of rules in the phase http_request_firewall_custom: 6 out of 5 (50001).
             Note: the effect of these manifests on WAFCustomRule default/r10, WAFCustomRule default/r11, WAFCustomRule default/r12, WAFCustomRule default/r13, WAFCustomRule default/r14 and 20 more is unknown, because of an error that also occurs without them: cannot create the rule: exceeded the maximum number of rules in the phase http_request_firewall_custom: 6 out of 5 (50001).
+            Note: the plan cannot tell which visitors are stopped or redirected by WAFCustomRule default/r29.
 
-            Visitors
-            ? this view cannot judge WAF and redirect rules: WAFCustomRule default/r29
-
-            Plan: 1 to create, 0 to change, 0 to delete.
+            Plan: 1 resource to create. 1 write to Cloudflare.
         "#]]
         .assert_eq(&text::changes(&findings, Style::default()));
     });

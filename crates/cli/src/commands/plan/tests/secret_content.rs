@@ -55,8 +55,8 @@ async fn shown(world: &mut World, manifests: &str) -> String {
 #[test]
 fn no_output_has_the_value_of_a_secret() {
     in_world(Options::default(), async |world| {
-        assert!(shown(world, &manifests(0, "", "")).await.contains("4 to create"));
-        assert!(shown(world, &manifests(1, "", "")).await.contains("3 to change"));
+        assert!(shown(world, &manifests(0, "", "")).await.contains("4 resources to create"));
+        assert!(shown(world, &manifests(1, "", "")).await.contains("3 resources to change"));
         assert!(json!(world.cloudflare.records_anywhere()).to_string().contains("203.0.113.72"));
         assert!(shown(world, &manifests(2, "", "")).await.contains("InvalidSpec"));
         assert!(
@@ -97,7 +97,7 @@ fn no_plan_of_a_neighbour_or_of_a_plain_value_shows_the_value_of_a_secret() {
         assert!(text.contains("beside A a.example.com (hidden)"), "{text}");
         assert_hidden(&text);
         let plain = shown(world, &record("a", "type: A, content: 192.0.2.1")).await;
-        assert!(plain.contains(r#"content: "(hidden)" -> "192.0.2.1""#), "{plain}");
+        assert!(plain.contains(r#"content: (hidden) -> "192.0.2.1""#), "{plain}");
     });
 }
 

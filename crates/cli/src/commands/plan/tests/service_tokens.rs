@@ -26,24 +26,21 @@ fn a_plan_announces_each_rotation_and_shows_no_secret() {
             assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
         }
         expect_test::expect![[r#"
-              CloudflareAccount main  (also without these manifests)
-                  will protect Secret kflare-system/cloudflare-token from deletion
-            + AccessServiceToken default/ci  a.yaml:1
-                  will be created in Cloudflare
-                    name: "ci"
-                  will write its credentials to Secret default/ci
+            + AccessServiceToken default/ci is created (a.yaml:1)
+                name: ci
+                will write its credentials to Secret default/ci
 
-            Plan: 1 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only.
-            ~ AccessServiceToken default/ci  a.yaml:1
-                  secret: "current" -> "rotated; the previous one works for 24h"
-                  will write its credentials to Secret default/ci
+            Plan: 1 resource to create. 1 write to Cloudflare.
+            ~ AccessServiceToken default/ci changes (a.yaml:1)
+                secret: current -> rotated; the previous one works for 24h
+                will write its credentials to Secret default/ci
 
-            Plan: 0 to create, 1 to change, 0 to delete.
-            ~ AccessServiceToken default/ci  a.yaml:1  (also without these manifests)
-                  secret: "missing" -> "rotated; the previous one works for 24h"
-                  will write its credentials to Secret default/ci
+            Plan: 1 resource to change. 1 write to Cloudflare.
+            ~ AccessServiceToken default/ci changes (a.yaml:1) (also without these manifests)
+                secret: missing -> rotated; the previous one works for 24h
+                will write its credentials to Secret default/ci
 
-            Plan: 0 to create, 1 to change, 0 to delete.
+            Plan: 1 change that is due anyway. 1 write to Cloudflare.
             No changes.
         "#]]
         .assert_eq(&shown);

@@ -33,7 +33,11 @@ async fn plan_as(client: kube::Client, world: &World, flags: &str, manifests: &s
     let cluster = inventory(&manifests, client, String::new(), &ProgressHandle::default()).await.unwrap();
     let findings =
         Box::pin(planned_with(&arguments, manifests, Some(&cluster), world.ways().1)).await.unwrap();
-    (exit_code(&findings), text::render(&findings, Style::default()))
+    let text = match arguments.output {
+        Output::Json => json::render(&findings).to_string(),
+        _ => text::changes(&findings, Style { verbose: arguments.verbose, ..Style::default() }),
+    };
+    (exit_code(&findings), text)
 }
 
 async fn says(world: &World, flags: &str, manifests: &str, code: u8, parts: &[&str]) {
@@ -50,10 +54,10 @@ fn the_default_tunnel_needs_no_flag() {
         says(world, "--all", "", 2, &["found no Deployment of kflare"]).await;
         apply(world, &deployment(&[]).to_string());
         let found = "the operator is Deployment kflare-system/kflare";
-        says(world, "--all", "", 0, &[found]).await;
-        says(world, "", WEB, 0, &[found]).await;
+        says(world, "--all --verbose", "", 0, &[found]).await;
+        assert_eq!(plan_as(world.ways().0, world, "", WEB).await.1, "No changes.\n");
         let new = WEB.replace("name: web", "name: new").replace("host: ", "host: new-");
-        says(world, "", &new, 2, &["new-", found]).await;
+        says(world, "", &new, 2, &["new-"]).await;
         says(world, "--domain-filter=example.net", &new, 1, &["HostFiltered"]).await;
         says(
             world,
@@ -80,7 +84,8 @@ fn a_rule_gets_the_instance_id_of_the_operator() {
             "apiVersion": "kflare.dev/v1alpha1", "kind": "WAFCustomRule", "metadata": {"name": "d", "namespace": "default"},
             "spec": {"zoneRef": {"name": "example-com"}, "action": "block", "expression": "ssl"},
         });
-        says(world, "", &rule.to_string(), 2, &["kflare-staging-bd49dbd4f1412392b3d60737d229a9da"]).await;
+        says(world, "-o json", &rule.to_string(), 2, &["kflare-staging-bd49dbd4f1412392b3d60737d229a9da"])
+            .await;
     });
 }
 
@@ -102,8 +107,8 @@ fn a_flag_overrides_a_setting_from_any_source() {
         container["envFrom"] = json!([{"configMapRef": {"name": "settings"}}]);
         for deployment in [deployment(&["--default-deletion-policy=retain"]), of_config_map] {
             apply(world, &deployment.to_string());
-            says(world, "--delete", WWW, 2, &["0 to delete"]).await;
-            says(world, "--delete --default-deletion-policy=delete", WWW, 2, &["1 to delete"]).await;
+            says(world, "--delete", WWW, 2, &["0 writes"]).await;
+            says(world, "--delete --default-deletion-policy=delete", WWW, 2, &["1 resource to delete"]).await;
         }
     });
 }

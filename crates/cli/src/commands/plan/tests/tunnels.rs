@@ -36,50 +36,32 @@ fn tunnels_that_are_yet_to_be_made_have_rules_and_records() {
     harness::scenario::simulate(async {
         let world = served(DefaultTunnelFlags::None, "").await;
         let findings = ask(&world, Ask::apply(TUNNELS)).await.unwrap();
-        shows(&findings, &expect![[r#"
-            + Tunnel edge/one  a.yaml:3
-                  will be created in Cloudflare
-                    name: "one"
-                    config_src: "cloudflare"
-                    tunnel_secret: "(generated)"
-                  will write its credentials to Secret edge/one
-            + Tunnel edge/two  a.yaml:8
-                  will be created in Cloudflare
-                    name: "two"
-                    config_src: "cloudflare"
-                    tunnel_secret: "(generated)"
-                  will write its credentials to Secret edge/two
+        shows(
+            &findings,
+            &expect![[r#"
+                Summary
+                ! 2 new public hosts: a.example.com, b.example.com
+                + 2 resources to create: Tunnel edge/one, Tunnel edge/two
 
-            Rules of Tunnel edge/one, in match order (new tunnel)
-                 #  HOST           PATH  INGRESS      SERVICE
-              +  1  a.example.com  /     default/a    http://web.default.svc.cluster.local:80
-              +  2  *                    (catch-all)  http_status:404
+                ! a.example.com is new and public
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/web:80, through the new tunnel one
+                    DNS      a new CNAME in example.com
+                ! b.example.com is new and public
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/web:80, through the new tunnel two
+                    DNS      a new CNAME in example.com
 
-            Rules of Tunnel edge/two, in match order (new tunnel)
-                 #  HOST           PATH  INGRESS      SERVICE
-              +  1  b.example.com  /     default/b    http://web.default.svc.cluster.local:80
-              +  2  *                    (catch-all)  http_status:404
+                + Tunnel edge/one is created (a.yaml:3)
+                    name: one
+                    will write its credentials to Secret edge/one
+                + Tunnel edge/two is created (a.yaml:8)
+                    name: two
+                    will write its credentials to Secret edge/two
 
-            DNS records
-                 NAME                         TYPE   ZONE         DETAILS
-              +  a.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
-              +  _ctic_managed.a.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"one"}
-              +  b.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
-              +  _ctic_managed.b.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"two"}
-
-            Request routing
-              URL                     TUNNEL    RULE  BACKEND
-              https://a.example.com/  edge/one  1     Service default/web port 80
-              https://b.example.com/  edge/two  1     Service default/web port 80
-
-            Visitors
-            ! a.example.com is new and public
-            ! b.example.com is new and public
-                  no AccessApplication covers it
-
-            Plan: 6 to create, 2 to change, 0 to delete, 4 to update in Kubernetes only; 2 hosts are new and public.
-            kflare would send 5 writes to Cloudflare and 12 patches to Kubernetes. Planning took 9 reads.
-        "#]]);
+                Plan: 2 new public hosts, 2 resources to create. 5 writes to Cloudflare.
+            "#]],
+        );
     })
     .unwrap();
 }
@@ -91,21 +73,16 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of Tunnel edge/two, in match order
-                     #  HOST             PATH  INGRESS        SERVICE
-                     1  b.example.com    /     default/b      http://web.default.svc.cluster.local:80
-                  +  2  web.example.com  /     default/later  http://web.default.svc.cluster.local:80
-                     3  *                      (catch-all)    http_status:404
+                ! Ingress default/later is blocked (a.yaml:2)
+                    DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because
+                      Ingress default/web uses that host there; it is still served, and moves once no route names
+                      that tunnel; until then, this Ingress gets traffic only if it was served there too
 
-                Request routing
-                  URL                       TUNNEL  RULE  BACKEND
-                  https://web.example.com/  edge    1     Service default/web port 80
+                ~ web.example.com gets a route
+                    Admits   anybody, without a login
+                    Goes to  Service default/web:80, through the tunnel two
 
-                Ingress default/later  a.yaml:2
-                  ! DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because Ingress default/web uses that host there; it is still served, and moves once no route names that tunnel; until then, this Ingress gets traffic only if it was served there too
-
-                Plan: 0 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 8 reads.
+                Plan: 1 resource is blocked, 1 host changes. 1 write to Cloudflare.
             "#]],
         );
         let facts = json::render(&findings);
@@ -123,14 +100,14 @@ fn a_url_is_answered_with_the_tunnel_that_its_host_leads_to() {
         shows(
             &findings,
             &expect![[r#"
-                Request routing
-                  URL                       TUNNEL    RULE  BACKEND
-                  https://web.example.com/  edge      1     Service default/web port 80
-                  https://b.example.com/x   edge/two  1     Service default/web port 80
-                  https://c.example.com/                    no Ingress or HTTPRoute serves this host
+                  https://web.example.com/
+                    goes to Service default/web:80, by rule 1 of the tunnel edge
+                  https://b.example.com/x
+                    goes to Service default/web:80, by rule 1 of the tunnel edge/two
+                  https://c.example.com/
+                    no Ingress or HTTPRoute serves this host
 
                 No changes.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
     });
@@ -144,19 +121,14 @@ fn a_class_that_goes_takes_the_rules_of_its_tunnel_and_of_no_other() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of Tunnel edge/one, in match order
-                     #  HOST           PATH  INGRESS      SERVICE
-                     1  *                    (catch-all)  http_status:404
-                  -     a.example.com  /                  http://web.default.svc.cluster.local:80
+                ~ a.example.com loses its route
+                    Went to  Service default/web:80, through the tunnel one
+                    DNS      its CNAME record in example.com is deleted
 
-                DNS records
-                     NAME                         TYPE   ZONE         DETAILS
-                  -  a.example.com                CNAME  example.com  will be deleted (owned through TXT record 591aa31cec30cc6701846d677da04f1c, points at…
-                  -  _ctic_managed.a.example.com  TXT    example.com  will be deleted (names a managed tunnel)
+                Note: kflare does not publish Ingress default/a: it gets no rules, and any that kflare created are
+                      removed.
 
-                Note: kflare does not publish Ingress default/a: it gets no rules, and any that kflare created are removed.
-                Plan: 0 to create, 1 to change, 2 to delete, 1 to update in Kubernetes only.
-                kflare would send 2 writes to Cloudflare and 2 patches to Kubernetes. Planning took 8 reads.
+                Plan: 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
     });

@@ -249,7 +249,7 @@ async fn sweep_plan(sweep: &mut Sweep, world: &World, title: &str, manifests: &s
             is_for_visitors: false,
         };
         let findings = find(question, Some(&inventory), transport, &config, world.clock.now()).await?;
-        anyhow::Ok(text::render(&findings, Style::default()))
+        anyhow::Ok(text::changes(&findings, Style::default()))
     };
     let error = if intent == Intent::Delete { FORBIDDEN } else { RATE_LIMITED };
     sweep.cloudflare(world, &format!("plan {title}"), error, plan).await;
@@ -352,7 +352,7 @@ fn a_plan_of_routes_names_each_route_that_it_could_not_read() {
         sweep_plan(&mut sweep, world, "--delete Ingress", web, Intent::Delete).await;
         let manifests = format!("{web}{service}");
         let plan = async |client| {
-            anyhow::Ok(text::render(&ask_as(client, world, Ask::apply(&manifests)).await?, Style::default()))
+            anyhow::Ok(text::changes(&ask_as(client, world, Ask::apply(&manifests)).await?, Style::default()))
         };
         sweep.kubernetes(world, "plan", plan).await;
         sweep.finish(60);
@@ -372,17 +372,16 @@ fn an_edit_is_blocked_while_the_token_is_rate_limited() {
         let findings = ask(world, Ask::apply(&edited)).await.unwrap();
         assert_eq!(exit_code(&findings), ExitCode::from(BLOCKED));
         expect_test::expect![[r#"
-            ! CloudflareAccount main  (also without these manifests)
-                  RateLimited: cannot verify the token: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:06Z
-            ! Zone default/example-com  (also without these manifests)
-                  RateLimited: cannot read the object 8c7654ecfd7b0b623b803e2f4e02ad1c: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:16Z
-            ! DNSRecord default/www  a.yaml:1
-                  RateLimited: cannot list the existing objects: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:21Z
+            ? The plan may miss hosts: cannot read the zones: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:36Z
 
-            Visitors
-            ? this view is incomplete: cannot read the zones: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:36Z
+            ! CloudflareAccount main is blocked (also without these manifests)
+                RateLimited: cannot verify the token: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:06Z
+            ! Zone default/example-com is blocked (also without these manifests)
+                RateLimited: cannot read the object 8c7654ecfd7b0b623b803e2f4e02ad1c: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:16Z
+            ! DNSRecord default/www is blocked (a.yaml:1)
+                RateLimited: cannot list the existing objects: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:21Z
 
-            Plan: 0 to create, 0 to change, 0 to delete, 3 blocked.
+            Plan: 3 resources are blocked. 0 writes to Cloudflare.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
     });
 }
@@ -404,28 +403,29 @@ fn a_plan_says_when_the_token_may_not_see_what_it_would_create_or_leave_open() {
         let findings = ask(world, Ask::apply(tunnel)).await.unwrap();
         expect_test::expect![[r#"
             Note: the token sees no Tunnel, so the plan assumes that there is none, but it may lack "Cloudflare Tunnel: Read": Authentication error (10000).
-        "#]].assert_eq(&text::notes(&findings));
+            Note: changes in the dashboard may be missed: cannot read the Zero Trust organization: the token may lack "Access: Organizations, Identity Providers, and Groups: Read": Authentication error (10000).
+        "#]].assert_eq(&part(&findings, &[Section::Notes]));
         let mut findings = ask(world, Ask::delete(login)).await.unwrap();
         findings.refuse_data_loss();
         assert_eq!(exit_code(&findings), ExitCode::from(CHANGES));
         expect_test::expect![[r#"
-            - AccessPolicy default/staff  a.yaml:1
-                  will delete staff from Cloudflare
-            - AccessApplication default/web  a.yaml:10
-                  will delete web.example.com from Cloudflare
-                  Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
-                  Not checked: whether this affects any Zone (the token may not read them)
-                  Not checked: what serves web.example.com (the token sees no zone for it)
+            ? The plan may miss hosts: cannot read the zones: the token may lack "Zone: Read": Authentication error (10000)
+
+            ! web.example.com becomes public
+                Why      no Access application covers it
+
+            - AccessPolicy default/staff is deleted (a.yaml:1)
+                will delete staff from Cloudflare
+            - AccessApplication default/web is deleted (a.yaml:10)
+                will delete web.example.com from Cloudflare
+                Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
+                Not checked: whether this affects any Zone (the token may not read them)
+                Not checked: what serves web.example.com (the token sees no zone for it)
 
             Note: cannot compare AccessApplication default/web with its manifest in the cluster: cannot read the team name with the token of CloudflareAccount main (Secret kflare-system/cloudflare-token/CF_API_TOKEN), which needs the permission "Access: Organizations, Identity Providers, and Groups: Read" on the account: Authentication error (10000).
+            Note: changes in the dashboard may be missed: cannot read the Zero Trust organization: the token may lack "Access: Organizations, Identity Providers, and Groups: Read": Authentication error (10000).
 
-            Visitors
-            ! web.example.com becomes public
-                  no Access application covers it
-            ? this view is incomplete: cannot read the zones: the token may lack "Zone: Read": Authentication error (10000)
-              changes in the dashboard may be missed: cannot read the Zero Trust organization: the token may lack "Access: Organizations, Identity Providers, and Groups: Read": Authentication error (10000)
-
-            Plan: 0 to create, 0 to change, 2 to delete; 1 host becomes public.
+            Plan: 1 host becomes public, 2 resources to delete. 2 writes to Cloudflare.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
     });
 }

@@ -376,18 +376,19 @@ fn the_view_is_in_every_format_and_has_the_hosts_that_were_made_in_the_dashboard
         }
         let findings = plan_of(world, &switch).await;
         expect![[r#"
-            ~ DNSRecord default/alias  a.yaml:2
-                  content: "<ID of Tunnel default/blue>.cfargotunnel.com" -> "<ID of Tunnel default/spare>.cfargotunnel.com"
-
-            Visitors
-            ! wiki.example.com goes down
-                  it leads to tunnel spare: the tunnel has no rule for it in Cloudflare
             ! shop.example.com goes down
-                  no route of the tunnel matches this host and path; add one
+                Why      no route of the tunnel matches this host and path; add one
+            ! wiki.example.com goes down
+                Why      it leads to tunnel spare: the tunnel has no rule for it in Cloudflare
 
-            Plan: 0 to create, 1 to change, 0 to delete; 2 hosts go down.
-            kflare would send 1 write to Cloudflare and 0 patches to Kubernetes. Planning took 17 reads.
-        "#]].assert_eq(&text::render(&findings, Style::default()));
+            ~ DNSRecord default/alias changes (a.yaml:2)
+                content:
+                  - <ID of Tunnel default/blue>.cfargotunnel.com
+                  + <ID of Tunnel default/spare>.cfargotunnel.com
+
+            Plan: 2 hosts go down, 1 resource to change. 1 write to Cloudflare.
+        "#]]
+        .assert_eq(&text::render(&findings, Style::default()));
         expect![[r#"
             {
               "changes": [
@@ -419,7 +420,7 @@ fn the_view_is_in_every_format_and_has_the_hosts_that_were_made_in_the_dashboard
         .assert_eq(&format::json(&json::render(&findings)["visitors"]));
         assert!(
             markdown::render(&findings, false)
-                .contains("#### Visitors\n\n```diff\n! wiki.example.com goes down\n")
+                .contains("#### Hosts\n\n```diff\n! wiki.example.com goes down\n")
         );
         assert_eq!(exit_code(&findings), ExitCode::from(CHANGES));
     });
@@ -460,11 +461,12 @@ fn a_plan_reads_hosts_only_for_a_change_that_a_trace_reads_and_says_what_it_coul
     let [SetUp { manifests, edits: [switch, ..], .. }, ..] = of_resources();
     serving(&manifests, false, async |world| {
         for edit in [manifests.clone(), resource("KVNamespace", "cache", "title: cache")] {
-            assert_eq!(plan_of(world, &Edit::Apply(edit)).await.visitors, Visitors::default());
+            let Visitors { view, has_read, .. } = plan_of(world, &Edit::Apply(edit)).await.visitors;
+            assert_eq!((view, has_read), Default::default());
         }
         let rules = Target { path: Some("configurations".to_owned()), ..Target::default() };
         world.cloudflare.faults().arm(Fault::Forbidden, rules, 0, u32::MAX);
         let text = text::render(&plan_of(world, &switch).await, Style::default());
-        assert!(text.contains("? this view is incomplete: cannot read the rules of tunnel spare"), "{text}");
+        assert!(text.contains("? The plan may miss hosts: cannot read the rules of tunnel spare"), "{text}");
     });
 }

@@ -79,10 +79,7 @@ fn a_custom_domain_that_takes_a_hostname_over_names_the_record_that_it_deletes()
             "spec": { "zoneRef": { "name": "example-com" }, "hostname": "app.example.com", "workerName": "counter" },
         });
         let plan = changes(world, Ask::apply(&domain.to_string())).await;
-        assert!(
-            plan.contains(r#"deletes the DNS record: "CNAME app.example.com old.example.net""#),
-            "{plan}"
-        );
+        assert!(plan.contains("deletes the DNS record: CNAME app.example.com old.example.net"), "{plan}");
     });
 }
 
@@ -106,29 +103,33 @@ fn a_config_map_or_secret_alone_plans_the_workers_that_use_it() {
         deploy(world, &samples()).await;
         let edited = input(0).replace("Visits today", "Visits");
         expect![[r#"
-            ~ WorkerScript default/counter
-                  script: "sha256:a9a0f50a62f325c9 (2 files, 457 bytes)" -> "sha256:2bf6161db5e298b3 (2 files, 451 bytes)"
+            ~ WorkerScript default/counter changes
+                script:
+                  - sha256:a9a0f50a62f325c9 (2 files, 457 bytes)
+                  + sha256:2bf6161db5e298b3 (2 files, 451 bytes)
 
-            Plan: 0 to create, 1 to change, 0 to delete.
-        "#]].assert_eq(&changes(world, Ask::apply(&edited)).await);
+            Plan: 1 resource to change. 1 write to Cloudflare.
+        "#]]
+        .assert_eq(&changes(world, Ask::apply(&edited)).await);
         expect![[r#"
-            ~ WorkerScript default/counter
-                  bindings:
-                    - {"name":"API_KEY","text":"(hidden)","type":"secret_text"}
-                    + {"name":"API_KEY","text":"(new value, hidden)","type":"secret_text"}
+            ~ WorkerScript default/counter changes
+                bindings:
+                  - {name: API_KEY, secretKeyRef: (hidden)}
+                  + {name: API_KEY, secretKeyRef: "(new value, hidden)"}
 
-            Plan: 0 to create, 1 to change, 0 to delete.
+            Plan: 1 resource to change. 1 write to Cloudflare.
         "#]]
         .assert_eq(&changes(world, Ask::apply(&input(1).replace(SECRET, "rotated"))).await);
         expect![[r#"
-            ! WorkerScript default/counter
-                  ScriptConfigMapNotFound: ConfigMap default/counter does not exist: create it, or correct spec.scriptConfigMapRef
+            ! WorkerScript default/counter is blocked
+                ScriptConfigMapNotFound: ConfigMap default/counter does not exist: create it, or correct spec.scriptConfigMapRef
 
-            Plan: 0 to create, 0 to change, 0 to delete, 1 blocked.
+            Plan: 1 resource is blocked. 0 writes to Cloudflare.
         "#]].assert_eq(&changes(world, Ask::delete(input(0))).await);
         let unused = edited.replace("name: counter", "name: unused");
         expect![[r#"
             Note: skipped 1 object of an unrelated kind: ConfigMap default/unused.
+
             No changes.
         "#]]
         .assert_eq(&changes(world, Ask::apply(&unused)).await);
@@ -202,29 +203,31 @@ fn edits_of_sets_show_only_the_entries_that_differ() {
         ];
         let edited = edits.into_iter().fold(samples(), |text, (old, new)| text.replace(old, new));
         expect![[r#"
-            ~ IPList default/office  a.yaml:50
-                  items:
-                    - {"ip":"2001:db8::/48"}
-                    + {"ip":"198.51.100.7"}
-            ~ KVNamespace default/sessions  a.yaml:14
-                  title: "sessions" -> "logins"
-            ~ Queue default/jobs  a.yaml:25
-                  deliveryDelay: 5 -> 9
-            ~ R2Bucket default/media  a.yaml:37
-                  storageClass: "Standard" -> "InfrequentAccess"
-            ~ WorkerScript default/counter  a.yaml:98
-                  crons:
-                    - {"cron":"0 0 * * *"}
-                    + {"cron":"0 6 * * *"}
-            ~ WorkerScript default/hello  a.yaml:133
-                  bindings:
-                    - {"name":"GREETING","text":"Hello from kflare","type":"plain_text"}
-                    + {"name":"GREETING","text":"Hi","type":"plain_text"}
+            Summary
+            ~ 6 resources to change: IPList default/office, KVNamespace default/sessions and 4 more
 
-            Visitors
-            ? this view cannot judge WAF and redirect rules: IPList default/office
+            ~ IPList default/office changes (a.yaml:50)
+                items:
+                  - {ip: 2001:db8::/48}
+                  + {ip: "198.51.100.7"}
+            ~ KVNamespace default/sessions changes (a.yaml:14)
+                title: sessions -> logins
+            ~ Queue default/jobs changes (a.yaml:25)
+                deliveryDelay: 5 -> 9
+            ~ R2Bucket default/media changes (a.yaml:37)
+                storageClass: Standard -> InfrequentAccess
+            ~ WorkerScript default/counter changes (a.yaml:98)
+                crons:
+                  - 0 0 * * *
+                  + 0 6 * * *
+            ~ WorkerScript default/hello changes (a.yaml:133)
+                bindings:
+                  - {name: GREETING, plainText: Hello from kflare}
+                  + {name: GREETING, plainText: Hi}
 
-            Plan: 0 to create, 6 to change, 0 to delete.
+            Note: the plan cannot tell which visitors are stopped or redirected by IPList default/office.
+
+            Plan: 6 resources to change. 6 writes to Cloudflare.
         "#]]
         .assert_eq(&changes(world, Ask::apply(&edited)).await);
     });
@@ -235,10 +238,10 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
     in_world(Options::default(), async |world| {
         deploy(world, &samples()).await;
         expect![[r#"
-            ! KVNamespace default/sessions  a.yaml:2
-                  InUse: waiting for WorkerScript default/counter; the deletion continues once nothing uses this KVNamespace; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
+            ! KVNamespace default/sessions is blocked (a.yaml:2)
+                InUse: waiting for WorkerScript default/counter; the deletion continues once nothing uses this KVNamespace; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
 
-            Plan: 0 to create, 0 to change, 0 to delete, 1 blocked.
+            Plan: 1 resource is blocked. 0 writes to Cloudflare.
         "#]]
         .assert_eq(&changes(world, Ask::delete(sample("kv_namespace"))).await);
         let findings = ask(world, Ask::delete(&samples())).await.unwrap();
@@ -247,35 +250,40 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
             text = text.replace(&object.id, "ID");
         }
         expect![[r#"
-            ! D1Database default/orders  a.yaml:2
-                  InUse: the deletion waits unless the database is empty, which a plan does not query (--protect-data); annotate the D1Database with kflare.dev/deletion-policy: retain to keep everything in Cloudflare, or with kflare.dev/deletion-policy: delete to delete it anyway; if the deletion was a mistake, choose retain, and then apply the manifest again
-            - IPList default/office  a.yaml:49
-                  will delete office from Cloudflare
-            - KVNamespace default/sessions  a.yaml:14
-                  will delete sessions from Cloudflare
-            - Queue default/jobs  a.yaml:25
-                  will delete jobs from Cloudflare
-            - R2Bucket default/media  a.yaml:37
-                  will delete media from Cloudflare
-                  Deleting it destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one.
-            - WorkerScript default/counter  a.yaml:97
-                  will delete counter from Cloudflare
-                  Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
-            - WorkerScript default/hello  a.yaml:132
-                  will delete hello from Cloudflare
-                  Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
-            - Zone default/example-com  a.yaml:148
-                  will delete example.com from Cloudflare
-                  Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
-            - WorkerRoute default/hello  a.yaml:159
-                  will delete hello.example.com/* from Cloudflare
+            Summary
+            - 1 change destroys data: R2Bucket default/media
+            ! 1 resource is blocked: D1Database default/orders
+            - 8 resources to delete: IPList default/office, KVNamespace default/sessions and 6 more
+
+            - R2Bucket default/media is deleted (a.yaml:37)
+                will delete media from Cloudflare
+                Deleting it destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one.
+
+            ! D1Database default/orders is blocked (a.yaml:2)
+                InUse: the deletion waits unless the database is empty, which a plan does not query (--protect-data); annotate the D1Database with kflare.dev/deletion-policy: retain to keep everything in Cloudflare, or with kflare.dev/deletion-policy: delete to delete it anyway; if the deletion was a mistake, choose retain, and then apply the manifest again
+
+            - IPList default/office is deleted (a.yaml:49)
+                will delete office from Cloudflare
+            - KVNamespace default/sessions is deleted (a.yaml:14)
+                will delete sessions from Cloudflare
+            - Queue default/jobs is deleted (a.yaml:25)
+                will delete jobs from Cloudflare
+            - WorkerScript default/counter is deleted (a.yaml:97)
+                will delete counter from Cloudflare
+                Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
+            - WorkerScript default/hello is deleted (a.yaml:132)
+                will delete hello from Cloudflare
+                Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
+            - Zone default/example-com is deleted (a.yaml:148)
+                will delete example.com from Cloudflare
+                Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
+            - WorkerRoute default/hello is deleted (a.yaml:159)
+                will delete hello.example.com/* from Cloudflare
 
             Note: skipped 2 objects of unrelated kinds: ConfigMap default/counter, Secret default/counter.
+            Note: the plan cannot tell which visitors are stopped or redirected by IPList default/office.
 
-            Visitors
-            ? this view cannot judge WAF and redirect rules: IPList default/office
-
-            Plan: 0 to create, 0 to change, 8 to delete, 1 blocked.
+            Plan: 1 change destroys data, 1 resource is blocked, 8 resources to delete. 8 writes to Cloudflare.
         "#]].assert_eq(&text);
         let deleted = &action(&findings, "media")[0];
         assert!(deleted["name"] == "media" && deleted["warning"].is_string(), "{deleted}");
@@ -293,7 +301,7 @@ fn a_store_counts_as_data_loss_unless_a_read_shows_it_empty() {
             deploy(world, sample("kv_namespace")).await;
             let mut findings = ask(world, Ask::delete(sample("kv_namespace"))).await.unwrap();
             findings.refuse_data_loss();
-            assert_eq!((findings.counts().delete, findings.is_refused), (Some(1), is_unguarded));
+            assert_eq!((findings.counts().delete, !findings.refusals.is_empty()), (Some(1), is_unguarded));
         });
     }
 }
@@ -325,10 +333,15 @@ fn a_domain_that_the_plan_deletes_holds_up_neither_its_worker_nor_its_zone() {
         assert!(domain.contains("workerName"));
         let manifests = format!("{}---\n{domain}", samples());
         let text = changes(world, Ask::apply(&manifests)).await;
-        assert!(text.contains("10 to create"), "{text}");
+        assert!(text.contains("10 resources to create"), "{text}");
         deploy(world, &manifests).await;
         let text = changes(world, Ask::delete(&manifests)).await;
-        assert!(text.contains("9 to delete, 1 blocked") && !text.contains("Lost with it"), "{text}");
+        assert!(
+            text.contains("1 resource is blocked, ")
+                && text.contains("9 resources to delete")
+                && !text.contains("Lost with it"),
+            "{text}"
+        );
     });
 }
 
@@ -348,22 +361,20 @@ fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
             })
         };
         let text = changes(world, Ask::apply(&list(0).to_string())).await;
-        assert!(text.contains(&format!("+ and {more} more\n")) && text.lines().count() < 70, "{text}");
+        assert!(text.contains(&format!("+ and {more} more\n")) && text.lines().count() < 120, "{text}");
         manifest::apply::of_any_size(&world.kubernetes, list(0), sandbox::kubernetes::ApiServer::apply)
             .unwrap();
         deploy(world, "").await;
         expect![[r#"
-            ~ IPList default/long  a.yaml:1
-                  items:
-                    - {"comment":"blocked","ip":"10.0.0.0"}
-                    + {"comment":"blocked","ip":"10.0.39.16"}
+            ~ IPList default/long changes (a.yaml:1)
+                items:
+                  - {comment: blocked, ip: "10.0.0.0"}
+                  + {comment: blocked, ip: "10.0.39.16"}
 
             Note: IPList default/long is too large for a client-side apply; use `kubectl apply --server-side`.
+            Note: the plan cannot tell which visitors are stopped or redirected by IPList default/long.
 
-            Visitors
-            ? this view cannot judge WAF and redirect rules: IPList default/long
-
-            Plan: 0 to create, 1 to change, 0 to delete.
+            Plan: 1 resource to change. 1 write to Cloudflare.
         "#]]
         .assert_eq(&changes(world, Ask::apply(&list(1).to_string())).await);
     });
@@ -427,22 +438,26 @@ fn a_pending_migration_that_deletes_a_class_is_a_loss_of_data() {
         let mut findings = ask(world, Ask::apply(&second)).await.unwrap();
         findings.refuse_data_loss();
         expect![[r#"
-            ~ WorkerScript default/api  a.yaml:1
-                  script: "sha256:7632b2ac7c042c7c (51 bytes)" -> "sha256:09eef8f62359fbad (29 bytes)"
-                  migrations: "v1" -> [{"deletedClasses":["Room"],"tag":"v2"}]
-                  crons:
-                    + {"cron":"0 9 * * 1-5"}
-                  This change destroys data.
-                  Lost with it:
-                    - Durable Object class Room
+            ! --fail-on-data-loss: the change of WorkerScript default/api destroys data; if you mean it, first apply kflare.dev/deletion-policy: delete
+
+            ~ WorkerScript default/api changes (a.yaml:1)
+                This change destroys data.
+                script:
+                  - sha256:7632b2ac7c042c7c (51 bytes)
+                  + sha256:09eef8f62359fbad (29 bytes)
+                migrations: v1 -> [{deletedClasses: [Room], tag: v2}]
+                crons:
+                  + {cron: 0 9 * * 1-5}
+                Lost with it:
+                  - Durable Object class Room
 
             Note: WorkerScript default/api: spec.crons: "0 9 * * 1-5" has a numeric weekday; unlike in a CronJob, 1 is Sunday and 0 is refused, so use names such as MON-FRI.
-            Note: --fail-on-data-loss: the change of WorkerScript default/api destroys data; if you mean it, first apply kflare.dev/deletion-policy: delete.
-            Plan: 0 to create, 1 to change, 0 to delete, 1 more object lost.
+
+            Plan: 1 change destroys data, 1 resource to change, 1 more object lost. 2 writes to Cloudflare.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
-        assert!(findings.is_refused && action(&findings, "api")[0]["lost"][0]["name"] == "Room");
+        assert!(!findings.refusals.is_empty() && action(&findings, "api")[0]["lost"][0]["name"] == "Room");
         deploy(world, &second).await;
         let later = changes(world, Ask::apply(&second.replace("fetch()", "fetch(request)"))).await;
-        assert!(later.contains("1 to change") && !later.contains("Room"), "{later}");
+        assert!(later.contains("1 resource to change") && !later.contains("Room"), "{later}");
     });
 }

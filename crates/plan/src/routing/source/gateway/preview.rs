@@ -54,6 +54,9 @@ impl Topology {
     }
 }
 
+/// Stands for the address that its controller will give a new Gateway.
+pub const UNKNOWN_ADDRESS: &str = "known-after-apply.invalid";
+
 /// Whether a Tunnel was created for a Gateway, and is deleted with it. A paused Gateway's deletion waits.
 #[must_use]
 pub fn is_deleted_with(tunnel: &Resource, gateway: &Resource) -> bool {
@@ -137,8 +140,7 @@ pub(crate) fn refusal(route: &Resource, topology: &Topology) -> Option<String> {
 pub fn assume_address(gateway: &mut Resource, topology: &Topology) -> bool {
     let needs_one = publish::uses_address(gateway, topology);
     if needs_one {
-        gateway.status =
-            json!({ "addresses": [{ "type": "Hostname", "value": "known-after-apply.invalid" }] });
+        gateway.status = json!({ "addresses": [{ "type": "Hostname", "value": UNKNOWN_ADDRESS }] });
     }
     needs_one
 }

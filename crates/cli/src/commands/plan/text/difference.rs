@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::as_items;
-use plan::FieldDiff;
 use plan::audit::ListDifference;
-use plan::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
+use plan::predict::shown;
 use serde_json::Value;
 
-use crate::output::terminal::harmless;
+use super::yaml::{self, INLINE_MAX, inline};
+use crate::output::terminal::{harmless, width};
 
 /// The most removed, added, edited or moved entries of one list that are printed. JSON output has all of them.
 const ENTRIES_SHOWN: usize = 50;
@@ -38,17 +38,24 @@ pub(super) fn lines(path: &str, from: &Value, to: &Value) -> Vec<String> {
     if !details.is_empty() {
         return details;
     }
-    vec![format!("{}: {} -> {}", harmless(&shown(path)), value(from), value(to))]
+    let (path, old, new) = (harmless(&shown(path)).into_owned(), inline(from), inline(to));
+    if width(&old) + width(&new) <= INLINE_MAX {
+        return vec![format!("{path}: {old} -> {new}")];
+    }
+    // Long values are easier to compare one below the other.
+    let versions = [(from, '-'), (to, '+')].into_iter().filter(|(value, _)| !value.is_null());
+    let versions = versions.flat_map(|(value, sign)| yaml::entry(value, sign)).collect();
+    std::iter::once(format!("{path}:")).chain(indented(versions, "  ")).collect()
 }
 
 /// Returns the lines for a set, whose values have only the entries that differ.
-pub(super) fn of_set(diff: &FieldDiff) -> Vec<String> {
-    let (from, to) = (as_items(&diff.from), as_items(&diff.to));
-    entries(diff.field, ListDifference::of(from, to), from, to)
+pub(super) fn of_set(path: &str, from: &Value, to: &Value) -> Vec<String> {
+    let (from, to) = (as_items(from), as_items(to));
+    entries(path, ListDifference::of(from, to), from, to)
 }
 
 /// Returns the lines for the members that differ between two objects.
-fn members(prefix: &str, from: &Value, to: &Value) -> Vec<String> {
+pub(super) fn members(prefix: &str, from: &Value, to: &Value) -> Vec<String> {
     let names = [from, to].into_iter().filter_map(Value::as_object).flat_map(|object| object.keys());
     let differing = BTreeSet::from_iter(names.filter(|name| from[name] != to[name]));
     differing.into_iter().flat_map(|name| lines(&format!("{prefix}{name}"), &from[name], &to[name])).collect()
@@ -58,11 +65,12 @@ fn members(prefix: &str, from: &Value, to: &Value) -> Vec<String> {
 fn entries(path: &str, mut difference: ListDifference, from: &[Value], to: &[Value]) -> Vec<String> {
     join_versions(&mut difference, from, to, nested_entries);
     let last_common = difference.common.values().max();
-    let added = |new: &usize| match last_common {
-        Some(last) if new < last && RANKED.contains(&path) => {
-            vec![format!("+ {} at position {}", value(&to[*new]), new + 1)]
+    let added = |new: &usize| {
+        let mut lines = yaml::entry(&to[*new], '+');
+        if last_common.is_some_and(|last| new < last) && RANKED.contains(&path) {
+            lines[0] = format!("{}  # at position {}", lines[0], new + 1);
         }
-        _ => vec![format!("+ {}", value(&to[*new]))],
+        lines
     };
     let edited = |(old, new): (&usize, &usize)| {
         let details = indented(members("", &from[*old], &to[*new]), "    ");
@@ -73,7 +81,7 @@ fn entries(path: &str, mut difference: ListDifference, from: &[Value], to: &[Val
     };
     let edits = Vec::from_iter(difference.common.iter().filter(|(old, new)| from[**old] != to[**new]));
     let all = [
-        first('-', difference.removed.iter().map(|old| vec![format!("- {}", value(&from[*old]))])),
+        first('-', difference.removed.iter().map(|old| yaml::entry(&from[*old], '-'))),
         first('+', difference.added.iter().map(added)),
         first('~', edits.into_iter().map(edited)),
         first('~', difference.moved().into_iter().map(moved)),
@@ -142,7 +150,7 @@ fn nested_entries(entry: &Value) -> Vec<String> {
 
 /// Identifies an entry that is edited or moved: by its name, or else by the plain members that it keeps.
 fn title(from: &Value, to: &Value) -> String {
-    let Some(all) = to.as_object() else { return value(to) };
+    let Some(all) = to.as_object() else { return inline(to) };
     let kept = Vec::from_iter(
         all.iter()
             .filter(|(name, member)| !member.is_array() && !member.is_object() && from[name] == **member),
@@ -151,16 +159,14 @@ fn title(from: &Value, to: &Value) -> String {
     // The rules of one hostname differ in their paths.
     let chosen =
         kept.into_iter().filter(|(name, _)| !has_name || NAMES.contains(&name.as_str()) || *name == "path");
-    let mut parts = Vec::from_iter(
-        chosen.map(|(name, member)| format!("{}:{}", value(&name.as_str().into()), value(member))),
-    );
+    let mut parts = Vec::from_iter(chosen.map(|(name, member)| format!("{name}: {}", inline(member))));
     if parts.is_empty() && from == to {
-        return value(to);
+        return inline(to);
     }
     if parts.len() < all.len() {
         parts.push("...".to_owned());
     }
-    format!("{{{}}}", parts.join(","))
+    format!("{{{}}}", parts.join(", "))
 }
 
 fn with_commas(number: usize) -> String {
@@ -168,14 +174,4 @@ fn with_commas(number: usize) -> String {
         0 => number.to_string(),
         thousands => format!("{},{:03}", with_commas(thousands), number % 1_000),
     }
-}
-
-/// Formats a value as JSON that is safe to print.
-pub(super) fn value(value: &Value) -> String {
-    harmless(&match shown_value(value) {
-        Value::Null => "(not set)".to_owned(),
-        Value::String(text) if text == KNOWN_AFTER_APPLY => text,
-        other => other.to_string(),
-    })
-    .into_owned()
 }
