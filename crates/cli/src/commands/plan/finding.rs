@@ -82,8 +82,8 @@ pub(super) struct Findings {
     /// The number of Cloudflare requests that the dry run sent.
     pub(super) reads: usize,
     pub(super) notes: Vec<String>,
-    /// The one among them that every plan of the cluster has.
-    pub(super) routine_note: Option<String>,
+    /// Those that every plan of the cluster has.
+    pub(super) routine_notes: Vec<String>,
     /// The resource of each Cloudflare ID that other objects may refer to.
     pub(super) owners: BTreeMap<String, MemberId>,
     /// Whether a cluster was read. Without one, deletions are unknown.

@@ -142,7 +142,7 @@ async fn planned_with(
         || !arguments.url.is_empty()
         || arguments.prune
         || is_for_visitors;
-    let Settings { config, notes, routine_note, gaps, has_deployment } =
+    let Settings { config, notes, routine_notes, gaps, has_deployment } =
         Settings::read(arguments, inventory, is_about_routes).await?;
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
     let question = PlanRequest {
@@ -164,7 +164,7 @@ async fn planned_with(
         error => anyhow::Error::new(error),
     })?;
     findings.notes.extend(notes);
-    findings.routine_note = routine_note;
+    findings.routine_notes = routine_notes;
     findings.notes.extend(config.caller_token.as_ref().and_then(CallerToken::note));
     if arguments.fail_on_data_loss {
         findings.refuse_data_loss();

@@ -18,8 +18,8 @@ pub(super) struct Settings {
     pub(super) config: Box<Config>,
     /// They say which operator was found, and where the plan differs from it.
     pub(super) notes: Vec<String>,
-    /// The first of them, if it only names the operator's Deployment.
-    pub(super) routine_note: Option<String>,
+    /// Those that every plan of the cluster has, although nothing is amiss.
+    pub(super) routine_notes: Vec<String>,
     /// Why they may differ from those of the operator that applies the manifests.
     pub(super) gaps: Vec<String>,
     /// Whether the operator's Deployment was found, and its default tunnel is known.
@@ -61,22 +61,23 @@ impl Settings {
             && found.variables_note.is_none()
             && found.flags.scope.watch_namespaces.iter().all(String::is_empty)
             && found.flags.scope.watch_selector.as_ref().is_none_or(serde_json::Value::is_null);
-        let routine_note = if is_routine { notes.first().cloned() } else { None };
+        let mut routine_notes = if is_routine { notes.clone() } else { Vec::new() };
         notes.extend(
             found
                 .problems
                 .iter()
                 .chain(&found.unread)
-                .map(|it| format!("the plan lacks some of its settings: {it}")),
+                .map(|it| format!("the plan lacks some of the operator's settings: {it}")),
         );
         if is_about_routes && routing.flags.is_none() {
-            notes.push(
-                "it has no default tunnel, so it serves only the classes that name a Tunnel".to_owned(),
-            );
+            let note = "the operator has no default tunnel, so it serves only the classes that name a Tunnel";
+            notes.push(note.to_owned());
+            // A route that needs the default tunnel gets a Warning or a note of its own.
+            routine_notes.push(note.to_owned());
         }
         let lacked = [Controller::Resources, Controller::Ingress].into_iter().filter(|it| found.lacks(*it));
         notes.extend(lacked.filter_map(|it| it.to_possible_value()).map(|it| {
-            format!("its --controllers lack {}, so it does not make those changes", it.get_name())
+            format!("the operator's --controllers lack {}, so it does not make those changes", it.get_name())
         }));
         let mut gaps = Vec::from_iter(
             found.unread.iter().map(|why| format!("it lacks settings of the operator: {why}")),
@@ -89,10 +90,11 @@ impl Settings {
         if config.settings.observes_only && !arguments.scope.observe_only {
             Arc::make_mut(&mut config.settings).observes_only = false;
             notes.push(
-                "it only observes, so the plan shows what it would do without --observe-only".to_owned(),
+                "the operator only observes, so the plan shows what it would do without --observe-only"
+                    .to_owned(),
             );
         }
-        Ok(Self { config, notes, routine_note, gaps, has_deployment })
+        Ok(Self { config, notes, routine_notes, gaps, has_deployment })
     }
 }
 

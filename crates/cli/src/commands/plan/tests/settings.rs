@@ -70,7 +70,10 @@ fn the_default_tunnel_needs_no_flag() {
         // A token that cannot be read leaves the rules uncompared, which is not "no changes".
         let denied = crate::tests::denying(world, |path| path.contains("secrets"));
         let (code, text) = plan_as(denied, world, "", WEB).await;
-        assert!(code != ExitCode::SUCCESS && text.contains("the plan lacks some of its settings"), "{text}");
+        assert!(
+            code != ExitCode::SUCCESS && text.contains("the plan lacks some of the operator's settings"),
+            "{text}"
+        );
     });
 }
 

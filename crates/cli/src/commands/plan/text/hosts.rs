@@ -11,7 +11,7 @@ use plan::trace::{Effect, Entry, Host, NAMED_USERS, Outcome, Question, Trace, Vi
 use serde_json::Value;
 
 use super::block::{Block, Line};
-use super::rules::{HostRules, LOGIN};
+use super::rules::{HostRules, LOGIN, protected_services};
 use super::topic::{Extent, Topic, verbs};
 use super::{marked, records};
 use crate::commands::plan::action::Action;
@@ -184,9 +184,10 @@ impl Hosts {
                 hosts.entry(rule.host.unwrap_or_default()).or_default().before.push((name, rule));
             }
         }
+        let protected = protected_services(&hosts);
         for (host, rules) in hosts {
             let is_anyway = served.anyway.has_rules_of(if host.is_empty() { "*" } else { host });
-            for line in rules.lines() {
+            for line in rules.lines().into_iter().chain(rules.shared_services(&protected)) {
                 let changes = self.of(host);
                 changes.verb = rules.verb();
                 changes.needs_audience |= !host.is_empty() && !rules.after.is_empty();
@@ -304,7 +305,7 @@ fn audiences(host: &Host) -> Vec<Line> {
         };
         paths.entry((trace.entry, who)).or_default().insert(&trace.path);
     }
-    let is_uniform = paths.len() == 1;
+    let is_uniform = paths.len() == 1 && paths.values().all(|paths| paths.contains("/"));
     let line = |((_, who), paths): ((Entry, String), BTreeSet<&str>)| {
         let text =
             if is_uniform { who } else { format!("at {}: {who}", abridged(paths.iter(), PATHS_SHOWN, ", ")) };

@@ -113,7 +113,7 @@ fn failures(findings: &Findings) -> Vec<Block> {
 
 fn notes(findings: &Findings, verbose: bool) -> Vec<Block> {
     let mut notes = findings.notes.clone();
-    notes.retain(|note| verbose || findings.routine_note.as_ref() != Some(note));
+    notes.retain(|note| verbose || !findings.routine_notes.contains(note));
     let rules = Vec::from_iter(unjudged_rules(findings).into_iter().map(MemberId::to_string));
     if !rules.is_empty() {
         notes.push(format!(
