@@ -246,14 +246,17 @@ impl Hosts {
         let changes = self.of(host);
         changes.needs_audience = true;
         if changes.headings.is_empty() && changes.details.is_empty() {
-            let what = if object.has(|action| matches!(action, Action::Delete(_))) {
-                "is deleted"
+            let changes_people = |action: &Action| matches!(action, Action::Change(diffs) if diffs.iter().any(|diff| diff.field == "policies"));
+            let what = if object.has(changes_people) {
+                "its list of people changes".to_owned()
             } else if object.is_changed() {
-                "changes"
+                "it covers other paths".to_owned()
+            } else if object.has(|action| matches!(action, Action::Delete(_))) {
+                format!("{} is deleted", object.member)
             } else {
-                "is created"
+                format!("{} is created", object.member)
             };
-            changes.details.push((Line::labelled(LOGIN, format!("{} {what}", object.member)), false));
+            changes.details.push((Line::labelled(LOGIN, what), false));
         }
     }
 }
@@ -261,6 +264,13 @@ impl Hosts {
 impl Changes {
     /// Returns the headings, of which there is at least one, and the details.
     fn finish(mut self, host: &str, findings: &Findings) -> (Vec<Heading>, Vec<Line>) {
+        let after = if self.needs_audience { findings.visitors.host_after(host) } else { None };
+        let is_public = |host: &Host| host.paths.iter().all(|trace| trace.entry == Entry::Public);
+        let stays_public =
+            self.headings.is_empty() && self.verb.is_none() && after.as_ref().is_some_and(is_public);
+        if stays_public {
+            self.verb = Some("changes, and stays public");
+        }
         if self.headings.is_empty() {
             let (topic, verb) = if self.is_uncompared {
                 (Topic::Uncompared, "is not compared with Cloudflare")
@@ -276,8 +286,8 @@ impl Changes {
             matches!(heading.topic, Topic::Visitors(Down | Public | NewPublic | Withdrawn, Extent::Host))
         };
         let mut details = Vec::new();
-        if self.needs_audience && !self.headings.iter().any(says_all) {
-            details.extend(findings.visitors.host_after(host).iter().flat_map(audiences));
+        if !stays_public && !self.headings.iter().any(says_all) {
+            details.extend(after.iter().flat_map(audiences));
         }
         let is_all_anyway =
             self.headings[0].is_anyway && self.details.iter().all(|(_, is_anyway)| *is_anyway);

@@ -43,7 +43,7 @@ const fn heading(section: Section) -> Option<&'static str> {
     Some(match section {
         Section::Failures | Section::Summary => return None,
         Section::DataLoss => "Destroys data",
-        Section::Blocked => "Blocked",
+        Section::Blocked => "Problems",
         Section::Hosts => "Hosts",
         Section::People => "People",
         Section::Resources => "Resources",

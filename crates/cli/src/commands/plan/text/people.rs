@@ -116,7 +116,7 @@ fn sentence(person: &PersonChange, visitors: &Visitors, is_verbose: bool) -> Str
             }
             match (person.has_effect(), still_enters) {
                 (true, _) => "",
-                (false, true) => "is removed, but ",
+                (false, true) => "is removed from a rule, but ",
                 (false, false) => "is removed, and ",
             }
         }

@@ -19,12 +19,12 @@ pub(super) fn blocks(served: &RoutingPlan) -> Vec<Block> {
     }
     for (key, notices) in served.told() {
         let (topic, verb) = if notices.iter().any(Notice::blocks_sync) {
-            (Topic::Blocked, "is blocked")
+            (Topic::RouteError, "has an error")
         } else {
             (Topic::Warned, "gets an Event")
         };
         let heading = located(format!("{} {verb}", key.member()), served.named.get(key));
-        let is_anyway = topic == Topic::Blocked && served.anyway.routes.contains(key);
+        let is_anyway = topic == Topic::RouteError && served.anyway.routes.contains(key);
         let mut lines = vec![Line::heading(topic.sign(), marked(heading, is_anyway))];
         lines.extend(
             notices.iter().map(|notice| Line::detail(&format!("{}: {notice}", notice.reason().name()))),

@@ -33,6 +33,8 @@ pub(super) enum Topic {
     Failure,
     Destroys,
     Blocked,
+    /// A route that is not served as it asks. Its other paths, and its 503, are still written.
+    RouteError,
     Visitors(Effect, Extent),
     /// A path loses cloudflared's check, and nothing says whether an application still covers it.
     MayOpen,
@@ -71,7 +73,7 @@ impl Topic {
         match self {
             Self::Failure => Section::Failures,
             Self::Destroys => Section::DataLoss,
-            Self::Blocked => Section::Blocked,
+            Self::Blocked | Self::RouteError => Section::Blocked,
             Self::Visitors(..)
             | Self::MayOpen
             | Self::Unjudged
@@ -93,9 +95,10 @@ impl Topic {
             | Self::Failure
             | Self::MayOpen
             | Self::Publishes => ('!', Tone::Bad),
-            Self::Visitors(Effect::AdmitsMore | Effect::OtherNamespace, _) | Self::Blocked | Self::Costs => {
-                ('!', Tone::Unsure)
-            }
+            Self::Visitors(Effect::AdmitsMore | Effect::OtherNamespace, _)
+            | Self::Blocked
+            | Self::RouteError
+            | Self::Costs => ('!', Tone::Unsure),
             Self::Visitors(Effect::GetsLogin, _)
             | Self::HostChanges
             | Self::Changed
@@ -128,6 +131,7 @@ impl Topic {
             }
             Self::Destroys => ("change", "", "destroys data", "destroy data"),
             Self::Blocked => ("resource", "", "is blocked", "are blocked"),
+            Self::RouteError => ("route", "", "has an error", "have an error"),
             Self::MayOpen => ("path", "", "may become public", "may become public"),
             Self::Unjudged => ("host", "", "cannot be judged", "cannot be judged"),
             Self::HostChanges => ("host", "", "changes", "change"),
