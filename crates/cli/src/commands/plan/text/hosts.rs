@@ -117,7 +117,12 @@ impl Hosts {
     }
 
     fn add_view(&mut self, view: &VisitorsView, is_anyway: bool) {
-        for VisitorChange { effect, host, path, message, .. } in &view.changes {
+        for VisitorChange { effect, host, path, message, is_mail, .. } in &view.changes {
+            if *is_mail {
+                let (why, verb, place) = (Some(message.clone()), "gets no more mail", host.clone());
+                self.of(host).headings.push(Heading { is_anyway, topic: Topic::LosesMail, why, verb, place });
+                continue;
+            }
             let (changes, extent) = (self.of(host), if path.is_some() { Extent::Path } else { Extent::Host });
             changes.needs_audience |= [Effect::New, Effect::GetsLogin].contains(effect);
             changes.headings.push(Heading {

@@ -35,6 +35,7 @@ pub(super) enum Topic {
     Blocked,
     /// A route that is not served as it asks. Its other paths, and its 503, are still written.
     RouteError,
+    LosesMail,
     Visitors(Effect, Extent),
     /// A path loses cloudflared's check, and nothing says whether an application still covers it.
     MayOpen,
@@ -75,6 +76,7 @@ impl Topic {
             Self::Destroys => Section::DataLoss,
             Self::Blocked | Self::RouteError => Section::Blocked,
             Self::Visitors(..)
+            | Self::LosesMail
             | Self::MayOpen
             | Self::Unjudged
             | Self::HostChanges
@@ -93,6 +95,7 @@ impl Topic {
         match self {
             Self::Visitors(Effect::Down | Effect::Public | Effect::NewPublic, _)
             | Self::Failure
+            | Self::LosesMail
             | Self::MayOpen
             | Self::Publishes => ('!', Tone::Bad),
             Self::Visitors(Effect::AdmitsMore | Effect::OtherNamespace, _)
@@ -132,6 +135,7 @@ impl Topic {
             Self::Destroys => ("change", "", "destroys data", "destroy data"),
             Self::Blocked => ("resource", "", "is blocked", "are blocked"),
             Self::RouteError => ("route", "", "has an error", "have an error"),
+            Self::LosesMail => ("name", "", "gets no more mail", "get no more mail"),
             Self::MayOpen => ("path", "", "may become public", "may become public"),
             Self::Unjudged => ("host", "", "cannot be judged", "cannot be judged"),
             Self::HostChanges => ("host", "", "changes", "change"),
