@@ -41,7 +41,7 @@ fn secret() -> Value {
 /// Plans as the command does, and asserts that no output has ciphertext.
 async fn plan(world: &World, flags: &str, manifests: &str) -> Findings {
     let findings = plan_in_shell((&world.ways().0, world), &[], flags, manifests).await.unwrap();
-    let shown = text::render(&findings, Style { verbose: true, ..Style::default() })
+    let shown = text::changes(&findings, Style { verbose: true, ..Style::default() })
         + &markdown::render(&findings, true)
         + &json::render(&findings).to_string();
     assert!(!shown.contains("AES256"), "{shown}");

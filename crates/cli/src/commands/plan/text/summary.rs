@@ -62,6 +62,9 @@ pub(super) fn conclusion(findings: &Findings, blocks: &[Block]) -> String {
         (false, "") => format!("Plan: only kflare's own bookkeeping, which --verbose shows. {writes}"),
         (false, counted) => format!("Plan: {counted}. {writes}"),
     };
+    if !findings.unread.is_empty() {
+        let _ = write!(text, " {} could not be read.", number(findings.unread.len(), "manifest"));
+    }
     if findings.lacks_routes {
         let kinds = if findings.served.is_some() { "Gateways" } else { "Ingresses" };
         let _ = write!(text, " {kinds} could not be read.");
