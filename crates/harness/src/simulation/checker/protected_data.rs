@@ -27,6 +27,7 @@ pub(super) fn has_data(world: &World, resource: &Value, state: &Change, time: Ti
         "PagesProject" => !object["latest_deployment"].is_null(),
         "Zone" => !object["activated_on"].is_null() || object["status"] == "active",
         "EmailRoutingAddress" => !object["verified"].is_null(),
+        "CustomHostname" => object["status"] == "active",
         "TurnstileWidget" => true,
         // The history has no connections.
         "Tunnel" => {

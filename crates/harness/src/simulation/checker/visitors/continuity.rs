@@ -80,8 +80,8 @@ struct Period {
     unusable_logins: BTreeSet<String>,
     /// The paths that all their routes called public at its start.
     public_before: BTreeSet<Address>,
-    /// Those that became so in one of its states. They need no login, even if the next edit brings it back.
-    opened: BTreeSet<Address>,
+    /// Those that became so in one of its states, with the time. From then on they need no login, even if the next edit brings it back.
+    opened: BTreeMap<Address, Instant>,
 }
 
 /// Runs the steps of a scenario, and returns the interruptions that its edits have caused.
@@ -101,7 +101,9 @@ pub(in crate::simulation) async fn run_observed(
         if let Some(period) = period.as_mut().filter(|period| passes_time && !period.before.is_empty()) {
             let asked = asked(&runner.world);
             if matches!(step.command, Command::Advance(by) if by < AT_REST_AFTER) {
-                period.opened.extend(&called_public(&runner.world) - &period.public_before);
+                for address in &called_public(&runner.world) - &period.public_before {
+                    period.opened.entry(address).or_insert_with(Instant::now);
+                }
             }
             period.before.retain(|address, answer| {
                 let had_rule = answer.backend.as_ref().is_ok_and(|backend| backend.contains("://"));
@@ -235,8 +237,10 @@ impl Period {
                     .extend((expects == Expects::ServedHosts).then(|| format!("{subject} ends as {end}")));
                 continue;
             }
-            let needs_login = before.has_login && after.has_login && !self.opened.contains(address);
-            let is_open = |answer: &Answer| needs_login && !answer.has_login;
+            let is_open = |sample: &Sample| {
+                let is_waived = self.opened.get(address).is_some_and(|since| sample.at >= *since);
+                before.has_login && after.has_login && !is_waived && !sample.answers[address].has_login
+            };
             let is_lost = |answer: &Answer| match &answer.backend {
                 Ok(_) => {
                     !self.has_several_states
@@ -244,8 +248,7 @@ impl Period {
                 }
                 Err(_) => true,
             };
-            let is_wrong =
-                |sample: &Sample| is_open(&sample.answers[address]) || is_lost(&sample.answers[address]);
+            let is_wrong = |sample: &Sample| is_open(sample) || is_lost(&sample.answers[address]);
             for run in samples.split_inclusive(|sample| !is_wrong(sample)) {
                 let wrong = run.iter().filter(|sample| is_wrong(sample));
                 let gap =
@@ -260,7 +263,7 @@ impl Period {
                     continue;
                 }
                 let writes = Vec::from_iter(gap.iter().map(|(write, _)| *write)).join(", ");
-                match gap.iter().find(|(_, answer)| is_open(answer)) {
+                match run.iter().find(|sample| is_open(sample)) {
                     Some(_) => problems.safety.push(format!("{subject} has no login after {writes}")),
                     None => {
                         let (Ok(end) | Err(end)) = &gap[0].1.backend;
