@@ -5,6 +5,7 @@ use std::fmt;
 
 use kinds::json::{as_items, as_text, items};
 use kinds::names::gateway::PUBLISH_THROUGH;
+use kinds::names::ingress::LEGACY_CLASS;
 use kinds::names::{ACCESS, LOGIN, PUBLIC};
 use kinds::table::Source;
 use kinds::{Key, Resource};
@@ -12,16 +13,22 @@ use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use serde_json::Value;
 
-use super::usage::{Class, Usage, class_of, group, is_key_of_kflare, parent_key};
+use super::usage::{Class, Usage, class_of, group, is_key_of_kflare, is_plain, parent_key};
 use super::{Manifest, encrypted, validation};
 use crate::output::terminal;
 
 /// The kinds whose controllers render a Helm chart, each with its API group.
 const RELEASES: [(&str, &str); 3] = [
     ("helm.toolkit.fluxcd.io", "HelmRelease"),
-    ("argoproj.io", "Application"),
+    ("argoproj.io", APPLICATION),
     ("helm.cattle.io", "HelmChart"),
 ];
+
+const APPLICATION: &str = "Application";
+
+/// The labels by which the output of a chart differs from a hand-written manifest.
+const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
+const CHART: &str = "helm.sh/chart";
 
 /// The label with which a chart names its release.
 const INSTANCE: &str = "app.kubernetes.io/instance";
@@ -165,7 +172,8 @@ impl Usage {
         }
         if is_release(manifest) {
             let is_rendered = release_names(object).any(|name| rendered.contains(name));
-            return (!is_rendered && self.asks_for_kflare(&object["spec"])).then_some(Unreadable::Release);
+            let asks = helm_settings(object).iter().any(|settings| self.asks_for_kflare(settings));
+            return (!is_rendered && asks).then_some(Unreadable::Release);
         }
         let is_secret = object["kind"] == Source::Secret.name();
         (!is_secret && encrypted::is_encrypted(object) && self.needs(manifest))
@@ -176,24 +184,50 @@ impl Usage {
     fn asks_for_kflare(&self, values: &Value) -> bool {
         match values {
             Value::Array(all) => all.iter().any(|value| self.asks_for_kflare(value)),
-            Value::Object(fields) => fields.iter().any(|(name, value)| match (name.as_str(), value) {
-                (
-                    "className" | "ingressClassName" | kinds::names::ingress::LEGACY_CLASS,
-                    Value::String(class),
-                ) => !class.is_empty() && self.class(INGRESS_CLASS, class) == Some(Class::Own),
-                ("parentRefs", _) => {
-                    as_items(value).iter().any(|parent| self.uses_gateway_named(as_text(&parent["name"])))
-                }
-                // Argo CD and k3s take the values as text.
-                ("values" | "valuesContent", Value::String(text)) => {
-                    let parsed = super::yaml::parse(text, &mut super::budget::Budget::default());
-                    parsed.is_ok_and(|(values, _)| self.asks_for_kflare(&values))
-                }
-                _ => is_key_of_kflare(name) || self.asks_for_kflare(value),
-            }),
+            Value::Object(_) if values["enabled"] == false => false,
+            // Argo CD lists its parameters by name and value.
+            Value::Object(fields) => {
+                values["name"].as_str().is_some_and(|name| self.is_for_kflare(name, &values["value"]))
+                    || fields.iter().any(|(name, value)| self.is_for_kflare(name, value))
+            }
             _ => false,
         }
     }
+
+    /// The same for one value. Its name may be a path, as in `--set`.
+    fn is_for_kflare(&self, name: &str, value: &Value) -> bool {
+        let name = name.replace("\\.", ".");
+        let mut ends =
+            std::iter::once(name.as_str()).chain(name.match_indices('.').map(|(at, _)| &name[at + 1..]));
+        if ends.clone().any(is_key_of_kflare) {
+            return true;
+        }
+        match (name.as_str(), value) {
+            (_, Value::String(class))
+                if ends.any(|end| ["className", "ingressClassName", LEGACY_CLASS].contains(&end)) =>
+            {
+                !is_plain(class) || !class.is_empty() && self.class(INGRESS_CLASS, class) == Some(Class::Own)
+            }
+            ("parentRefs", _) => {
+                as_items(value).iter().any(|parent| self.uses_gateway_named(as_text(&parent["name"])))
+            }
+            // Argo CD and k3s take the values as text.
+            ("values" | "valuesContent", Value::String(text)) => {
+                let parsed = super::yaml::parse(text, &mut super::budget::Budget::default());
+                parsed.is_ok_and(|(values, _)| self.asks_for_kflare(&values))
+            }
+            _ => self.asks_for_kflare(value),
+        }
+    }
+}
+
+/// The parts of a release that Helm gets. An Argo CD Application without any may have no chart at all.
+fn helm_settings(release: &Value) -> Vec<&Value> {
+    let spec = &release["spec"];
+    if release["kind"] != APPLICATION {
+        return vec![spec];
+    }
+    items(spec, "sources").iter().chain([&spec["source"]]).map(|source| &source["helm"]).collect()
 }
 
 /// Whether another controller may render a Helm chart for this object.
@@ -209,9 +243,9 @@ fn release_names(release: &Value) -> impl Iterator<Item = &str> {
     names.chain([&spec["releaseName"], &release["metadata"]["name"]]).filter_map(Value::as_str)
 }
 
-/// Returns the Helm releases that have a route among the manifests.
+/// Returns the Helm releases whose output is among the manifests. Such an output need not have a route.
 pub(crate) fn rendered_releases(manifests: &[Manifest]) -> BTreeSet<String> {
-    let objects = manifests.iter().map(|manifest| &manifest.object);
-    let routes = objects.filter(|object| object["kind"] == INGRESS.kind || object["kind"] == HTTP_ROUTE.kind);
-    routes.filter_map(|route| route["metadata"]["labels"][INSTANCE].as_str()).map(str::to_owned).collect()
+    let labels = manifests.iter().map(|manifest| &manifest.object["metadata"]["labels"]);
+    let of_charts = labels.filter(|labels| labels[MANAGED_BY] == "Helm" || labels[CHART].is_string());
+    of_charts.filter_map(|labels| labels[INSTANCE].as_str()).map(str::to_owned).collect()
 }

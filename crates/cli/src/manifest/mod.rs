@@ -235,9 +235,17 @@ pub(crate) fn read(paths: &[PathBuf], more: &ManifestArguments) -> Result<Vec<Ma
 /// `values.yaml` and `.sops.yaml`. A manifest that lacks one of its three fields is still read, and rejected.
 fn may_have_objects(file: &Path, text: &str) -> bool {
     let lower_case = text.to_ascii_lowercase();
-    let has_key =
-        |key: &&str| lower_case.lines().any(|line| is_content(line) && after_key(line, key).is_some());
-    ["apiversion", "kind", "metadata"].into_iter().filter(has_key).count() >= 2
+    let keys_in = |lines: &[&str]| {
+        let has_key = |key: &&str| lines.iter().any(|line| after_key(line, key).is_some());
+        ["apiversion", "kind", "metadata"].into_iter().filter(has_key).count()
+    };
+    let all = Vec::from_iter(lower_case.lines().filter(|line| is_content(line)));
+    // A chart's values often have two of the keys further down, as in `scaleTargetRef`.
+    let is_json = all.first().is_some_and(|line| line.trim_start().starts_with('{'));
+    let top =
+        Vec::from_iter(all.iter().copied().filter(|line| is_json || !line.starts_with(char::is_whitespace)));
+    keys_in(&all) == 3
+        || keys_in(&top) >= 2
         || file.file_stem().is_some_and(|name| name == "kustomization")
         || encrypted::is_one_value(text)
 }

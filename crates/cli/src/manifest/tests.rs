@@ -293,6 +293,7 @@ fn a_file_of_a_directory_is_passed_over_only_if_it_is_no_manifest() {
     for text in ["creation_rules: []\n", "- enabled: true\n", "controller:\n  kind: DaemonSet\n", &values] {
         assert!(!is_read("a.yaml", text), "{text}");
     }
+    assert!(!is_read("values.yaml", "scaleTargetRef:\n  apiVersion: apps/v1\n  kind: Deployment\n"));
     for text in ["Kind: Ingress\nmetadata: {name: a}\n", r#"{"apiVersion":"v1","kind":"List"}"#, &binary] {
         assert!(is_read("a.yaml", text), "{text}");
     }

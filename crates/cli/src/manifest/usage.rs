@@ -257,7 +257,7 @@ pub(super) fn parent_key(route: &Resource, parent: &Value) -> Key {
 }
 
 /// Whether a name is neither encrypted nor left for another tool to fill in.
-fn is_plain(name: &str) -> bool {
+pub(super) fn is_plain(name: &str) -> bool {
     name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-._/".contains(letter))
 }
 

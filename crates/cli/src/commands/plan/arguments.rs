@@ -117,7 +117,7 @@ pub struct PlanArguments {
     /// Namespace for manifests that do not set one
     ///
     /// Defaults to the namespace of the kubeconfig context, or `default`. As in Argo CD, a manifest that sets
-    /// another namespace keeps it. --prune then looks only in this namespace and in those.
+    /// another namespace keeps it. --prune looks only in this namespace.
     #[arg(long, short = 'n', env = "KFLARE_NAMESPACE", value_name = "NAME", value_parser = trimmed)]
     pub namespace: Option<String>,
 

@@ -100,8 +100,7 @@ pub(super) struct Layer<'c> {
     kept: BTreeSet<(&'static str, Key)>,
     /// The used Secrets whose values the manifests do not show, each with the reason.
     unknown_secrets: BTreeMap<Key, String>,
-    /// The namespaces that the manifests name, and of those the ones that neither they nor the cluster define.
-    named_namespaces: BTreeSet<String>,
+    /// The namespaces that neither the manifests nor the cluster define.
     assumed_namespaces: BTreeSet<String>,
 }
 
@@ -126,7 +125,6 @@ impl<'c> Layer<'c> {
             others: Vec::new(),
             kept: BTreeSet::new(),
             unknown_secrets: BTreeMap::new(),
-            named_namespaces: BTreeSet::new(),
             assumed_namespaces: BTreeSet::new(),
         };
         let Some(cluster) = cluster else { return Ok(layer) };
@@ -172,9 +170,8 @@ impl<'c> Layer<'c> {
     ) -> Result<Overlay, OverlayError> {
         self.install_gateway_crds(&manifests).await?;
         let has_selected = self.selects_any(&manifests);
-        let named = manifests.iter().map(|manifest| as_text(&manifest.object["metadata"]["namespace"]));
-        self.named_namespaces = named.map(str::to_owned).collect();
         let manifests = self.readable(manifests, intent);
+        self.check_pruned_namespace(&manifests);
         let (first, rest): (Vec<_>, Vec<_>) = manifests.into_iter().partition(|m| is(m, "v1", "Namespace"));
         let mut defined: prune::Defined = first.iter().map(prune::name_of).collect();
         for manifest in first {

@@ -47,19 +47,30 @@ impl<'c> Layer<'c> {
             .is_some_and(|selector| manifests.iter().any(|manifest| selects(selector, &labels(manifest))))
     }
 
-    /// Returns the namespaces to which `--namespace` limits the pruning: that one, and those that the manifests name.
-    pub(super) fn pruned_namespaces(&self) -> Option<BTreeSet<String>> {
-        let asked = self.namespace.as_ref()?;
-        Some(self.named_namespaces.iter().chain([asked]).cloned().collect())
+    /// `--namespace` limits the pruning. So a gate would not see the day on which a manifest of another namespace is removed.
+    pub(super) fn check_pruned_namespace(&mut self, manifests: &[Manifest]) {
+        let Some((_, only)) = self.prune.zip(self.namespace.as_deref()) else { return };
+        let is_elsewhere = |manifest: &&Manifest| {
+            let (_, key) = name_of(manifest);
+            !["", only].contains(&key.namespace.as_str()) && self.overlay.usage.needs(manifest)
+        };
+        let Some(manifest) = manifests.iter().find(is_elsewhere) else { return };
+        let gap = format!(
+            "--namespace limits --prune to {only}, but {} is elsewhere, so its removal would go unseen; name the namespace in \
+             each manifest, and leave out the flag",
+            manifest.title()
+        );
+        self.overlay.notes.push(gap.clone());
+        self.overlay.gaps.push(gap);
     }
 
     /// `has_selected` says that the selector matches one of the manifests.
     pub(super) fn prune(&mut self, defined: &Defined, has_selected: bool) {
         let Some(selector) = self.prune else { return };
-        let (only, kept, mut has_match) = (self.pruned_namespaces(), self.kept.clone(), false);
+        let (only, kept, mut has_match) = (self.namespace.clone(), self.kept.clone(), false);
         let mut is_pruned = |kind: &str, key: &Key, labels: &BTreeMap<String, String>| {
-            let is_in_scope = key.namespace.is_empty()
-                || only.as_ref().is_none_or(|only| only.contains(key.namespace.as_str()));
+            let is_in_scope =
+                key.namespace.is_empty() || only.as_ref().is_none_or(|only| *only == key.namespace);
             let is_selected = is_in_scope && selects(selector, labels);
             has_match |= is_selected;
             is_selected

@@ -54,10 +54,10 @@ impl Layer<'_> {
         let cluster = self.cluster.map(|it| (&it.client, it.server.as_str()));
         let Used { mut sources, objects } = Used::read(cluster, &EVERYWHERE, &resources).await?;
         let mut changes = BTreeMap::new();
-        let only = self.pruned_namespaces();
+        let only = self.namespace.clone();
         for (name @ (_, key), live) in &objects {
-            let is_in_scope = only.as_ref().is_none_or(|only| only.contains(key.namespace.as_str()))
-                && !self.kept.contains(name);
+            let is_in_scope =
+                only.as_ref().is_none_or(|only| *only == key.namespace) && !self.kept.contains(name);
             let is_pruned =
                 is_in_scope && self.prune.is_some_and(|it| selects(it, &object::labels(&live.metadata)));
             if is_pruned || self.ended.contains(key.namespace.as_str()) {

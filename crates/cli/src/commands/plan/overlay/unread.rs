@@ -110,6 +110,11 @@ impl Layer<'_> {
         self.overlay.notes.push(sentence.clone());
         self.overlay.gaps.push(sentence.clone());
         self.overlay.unread.push(Unread { sentence, may_hold_data });
+        if encrypted::hides_identity(&manifest.object) && self.prune.take().is_some() {
+            self.overlay.notes.push(
+                "nothing is pruned, because any object could be that of the encrypted manifest".to_owned(),
+            );
+        }
         self.keep(manifest);
     }
 

@@ -122,6 +122,8 @@ fn a_needed_object_that_is_encrypted_stays_as_it_is_and_fails_the_gate() {
             for fields in [[*field], [""], ["/metadata/name"]] {
                 expect(&plan(world, "--fail-on public", &with(&fields)).await, BLOCKED, "is left out");
             }
+            let hidden = plan(world, "--prune -l team=a", &with(&["/metadata/name"])).await;
+            assert!(!hidden.has_changes(), "{}", json::render(&hidden));
             let exit = if text.contains("KVNamespace") { BLOCKED } else { CHANGES };
             expect(&plan(world, "--fail-on-data-loss", &with(&[field])).await, exit, "is left out");
             // SOPS marks every document of a file, also those in which it has encrypted nothing.
@@ -213,17 +215,44 @@ fn a_chart_that_asks_for_kflare_passes_the_gate_only_with_its_routes() {
         object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "shop", &format!("values: {values}"))
     };
     let argo = "source: {helm: {values: 'ingress: {ingressClassName: cloudflare-tunnel}'}}";
+    let application = |spec: &str| object("argoproj.io/v1alpha1", "Application", "shop", spec);
+    let harmless = [
+        flux("{ingress: {enabled: false, className: cloudflare-tunnel}}"),
+        application("source: {kustomize: {commonAnnotations: {kflare.dev/public: 'true'}}}"),
+    ];
     let releases = [
         flux("{ingress: {app: {className: cloudflare-tunnel}}}"),
         flux("{ingress: {annotations: {kflare.dev/public: 'true'}}}"),
         flux("{route: {parentRefs: [{name: edge}]}}"),
         flux("{ingress: {ingressClassName: second}}"),
-        object("argoproj.io/v1alpha1", "Application", "shop", argo),
+        flux("{ingress: {className: '${CLASS}'}}"),
+        flux("{ingressClass: {annotations: {kflare.dev/publish-through: cloudflare-tunnel}}}"),
+        application(argo),
+        application("source: {helm: {parameters: [{name: ingress.className, value: cloudflare-tunnel}]}}"),
+        application(
+            r"source: {helm: {parameters: [{name: 'ingress.annotations.kflare\.dev/login', value: a}]}}",
+        ),
+        object(
+            "helm.cattle.io/v1",
+            "HelmChart",
+            "shop",
+            "set: {ingress.ingressClassName: cloudflare-tunnel}",
+        ),
     ];
     let second = object("networking.k8s.io/v1", "IngressClass", "second", "controller: kflare.dev/ingress");
     installed(&(site() + &gateways::gateway("edge", CLASS) + &second), async |world| {
-        let rendered =
-            site().replace("annotations:", "labels: {app.kubernetes.io/instance: shop}, annotations:");
+        let labelled =
+            |labels: &str| object("v1", "ServiceAccount", &format!("shop, labels: {{{labels}}}"), "");
+        let rendered = labelled("app.kubernetes.io/instance: shop, app.kubernetes.io/managed-by: Helm");
+        let hand_written = labelled("app.kubernetes.io/instance: shop");
+        expect(
+            &plan(world, GATE, &format!("{}{hand_written}", releases[0])).await,
+            BLOCKED,
+            "renders no chart",
+        );
+        for release in &harmless {
+            expect(&plan(world, GATE, release).await, 0, "");
+        }
         for release in &releases {
             expect(&plan(world, "", release).await, CHANGES, "kflare renders no chart");
             expect(&plan(world, GATE, release).await, BLOCKED, "kflare renders no chart");
@@ -244,14 +273,13 @@ fn a_new_application_is_planned_in_the_namespace_that_its_tool_creates() {
         let route = gateway_object("HTTPRoute", "a", "parentRefs: [{name: edge, namespace: default}]");
         let selected = plan(world, &format!("{GATE} -n shop"), &route).await;
         assert!(selected.gate_failures.iter().any(|why| why.contains("labels of its namespace")));
-        // A manifest keeps its own namespace, and the pruning follows it there.
+        // A manifest keeps its own namespace, where no pruning would follow it.
         let own = resource("KVNamespace", "new, namespace: default, labels: {team: a}", "title: new");
-        let pruned = plan(world, "-n shop --prune -l team=a", &own).await;
-        assert_eq!(
-            (pruned.counts().create, pruned.counts().delete),
-            (1, Some(1)),
-            "{}",
-            json::render(&pruned)
+        expect(&plan(world, &format!("{GATE} -n shop"), &own).await, CHANGES, "");
+        expect(
+            &plan(world, &format!("{GATE} -n shop --prune -l team=a"), &own).await,
+            BLOCKED,
+            "would go unseen",
         );
     });
 }

@@ -248,9 +248,9 @@ fn a_secret_with_an_invalid_name_is_called_invalid() {
     in_world(Options::default(), async |world| {
         for metadata in [json!({ "name": "a b" }), json!({ "name": "a", "namespace": "a;touch ran" })] {
             let secret = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata }).to_string();
-            let error =
-                plan_in_shell((&job_client(world), world), &[], "", &secret).await.unwrap_err().to_string();
-            assert!(error.contains("metadata.name") && error.to_lowercase().contains("invalid"), "{error}");
+            let notes =
+                plan_in_shell((&job_client(world), world), &[], "", &secret).await.unwrap().notes.concat();
+            assert!(notes.contains("metadata.name") && notes.contains("invalid"), "{notes}");
         }
     });
 }
