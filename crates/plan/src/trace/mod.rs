@@ -107,8 +107,8 @@ pub use self::summary::{HostState, Summary};
 pub use self::targets::{Promise, Skip, Target, Targets, is_public_name};
 pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{
-    Direction, Edit, Effect, Moment, NAMED_USERS, PersonChange, Question, Unjudged, VisitorChange,
-    VisitorsView, split_by_cause,
+    BackendChange, Direction, Edit, Effect, Moment, NAMED_USERS, PersonChange, Question, Unjudged,
+    VisitorChange, VisitorsView, split_by_cause,
 };
 pub use self::zone::zone_health;
 pub use crate::model::finding::{Entry, Step};

@@ -341,6 +341,7 @@ impl Findings {
         let observes = |object: &Finding| object.has(|deed| matches!(deed, Action::Observe(_)));
         !self.acts.is_empty()
             || !self.visitors.view.changes.is_empty()
+            || !self.visitors.view.backends.is_empty()
             || !self.visitors.anyway.changes.is_empty()
             || self.has_cluster && self.objects.iter().any(observes)
             || self.served.as_ref().is_some_and(RoutingPlan::changes_rules)

@@ -49,6 +49,6 @@ pub fn split_by_cause(
         .protected
         .into_iter()
         .partition(|(policy, _)| !relative.protected.iter().any(|(edited, _)| edited == policy));
-    (own.people, own.retained) = (relative.people, relative.retained);
+    (own.people, own.retained, own.backends) = (relative.people, relative.retained, relative.backends);
     (own, anyway)
 }

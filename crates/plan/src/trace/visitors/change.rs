@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use kinds::Key;
 use serde::Serialize;
 
 use crate::model::MemberId;
@@ -155,6 +156,31 @@ impl PersonChange {
     }
 }
 
+/// A change of the Service that the visitors of a host reach.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum BackendChange {
+    /// The controller behind the tunnel passes a path to another Service.
+    Replaced {
+        /// The hostname.
+        host: String,
+        /// The path.
+        path: String,
+        /// Its Service now.
+        old: Key,
+        /// Its Service afterwards.
+        new: Key,
+    },
+    /// Strangers come to reach a Service that another path keeps behind a login.
+    Shared {
+        /// The hostname at which they reach it.
+        host: String,
+        /// The Service.
+        service: Key,
+        /// The host and path that have the login.
+        protected: String,
+    },
+}
+
 /// What an edit changes for the visitors of all hosts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VisitorsView {
@@ -168,4 +194,6 @@ pub struct VisitorsView {
     pub protected: Vec<(MemberId, Vec<String>)>,
     /// The hosts that lose their last manifest, and stay as they are.
     pub retained: Vec<String>,
+    /// The changes of Services that need a line of their own.
+    pub backends: Vec<BackendChange>,
 }

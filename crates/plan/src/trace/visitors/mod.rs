@@ -1,5 +1,6 @@
 //! Says what an edit changes for visitors, by following each host before and after it.
 
+mod backends;
 mod baseline;
 mod change;
 mod effects;
@@ -13,9 +14,11 @@ use std::collections::BTreeSet;
 
 use kinds::hooks::access_application::split;
 
+use self::backends::Backends;
 pub use self::baseline::split_by_cause;
 pub use self::change::{
-    Direction, Effect, NAMED_USERS, PersonChange, Question, Unjudged, VisitorChange, VisitorsView,
+    BackendChange, Direction, Effect, NAMED_USERS, PersonChange, Question, Unjudged, VisitorChange,
+    VisitorsView,
 };
 use self::effects::{Difference, OfHost, differences};
 pub(super) use self::place::UNNAMED;
@@ -58,12 +61,13 @@ impl<'e> Edit<'e> {
         let protected =
             self.policies.iter().map(|(member, id)| (member.clone(), self.protected_by(id, &hosts)));
         let mut view = VisitorsView { protected: protected.collect(), ..VisitorsView::default() };
-        let mut former_hosts = FormerHosts::new(self.before);
+        let (mut former_hosts, mut backends) = (FormerHosts::new(self.before), Backends::default());
         for host in &hosts {
             if self.has_default_tunnel || !moments.iter().any(|moment| uses_default_tunnel(*moment, host)) {
-                self.add_host(host, &mut former_hosts, &mut view);
+                self.add_host(host, &mut former_hosts, &mut backends, &mut view);
             }
         }
+        view.backends = backends.changes();
         view.people = people::changes(moments, &hosts, &view);
         view.changes.extend(self.before.live.lost_mail(self.after.live).map(VisitorChange::of_mail));
         view.changes.sort();
@@ -72,18 +76,25 @@ impl<'e> Edit<'e> {
         view
     }
 
-    fn add_host(self, host: &'e str, former_hosts: &mut FormerHosts<'e>, view: &mut VisitorsView) {
+    fn add_host(
+        self,
+        host: &'e str,
+        former_hosts: &mut FormerHosts<'e>,
+        backends: &mut Backends,
+        view: &mut VisitorsView,
+    ) {
         if self.keeps_custom_hostname(host) {
             return view.retained.push(host.to_owned());
         }
-        let (old, new, of_host) =
-            (Visits::new(self.before, host), Visits::new(self.after, host), self.of_host(host));
+        let (old, of_host) = (Visits::new(self.before, host), self.of_host(host));
+        let new = Visits::new(self.after, host).compared_with(&old);
         let (mut changes, mut noticed) = (Vec::new(), BTreeSet::new());
         let (mut failing, mut is_retained) = (0, false);
         let places = &old.places() | &new.places();
         for place in &places {
             let Some(was) = old.at(place, None) else { continue };
             let Some(will) = self.visit_after(&new, host, place, &was) else { continue };
+            backends.add(host, place, &was, &will);
             is_retained |= of_host.is_dropped
                 && [was.gets, will.gets] == [Gets::Answer; 2]
                 && was.server.is_wildcard == will.server.is_wildcard;
@@ -112,10 +123,7 @@ impl<'e> Edit<'e> {
                 if effect == Effect::Withdrawn && self.closes_address(host, &was, &will) {
                     continue;
                 }
-                let former_host = match effect {
-                    Effect::NewPublic => self.former_host(host, place, &will, former_hosts),
-                    _ => None,
-                };
+                let former_host = self.former_host(effect, host, place, &will, former_hosts);
                 if let Some((former, route)) = former_host.as_ref().zip(will.server.object.as_ref()) {
                     message = format!("{route} had a login at {former}, but here, {message}");
                 }
@@ -177,15 +185,18 @@ impl<'e> Edit<'e> {
         Some(&customer.id)
     }
 
-    /// Returns the host at which the route or the site of a request had a login.
+    /// Returns the host at which the route or the site of a newly public request had a login.
     fn former_host(
         self,
+        effect: Effect,
         host: &'e str,
         place: &Place,
         will: &Visit,
         former_hosts: &mut FormerHosts<'e>,
     ) -> Option<String> {
-        will.server.object.as_ref()?;
+        if effect != Effect::NewPublic || will.server.object.is_none() {
+            return None;
+        }
         let former = match self.after.facts.site_at(host) {
             Some((site, _)) => former_hosts.of_site(site),
             None => former_hosts.with_login(host, place, &will.server),

@@ -129,12 +129,15 @@ pub(super) struct Visits<'m> {
     traces: BTreeMap<Place, Trace>,
     /// The paths that stand for its regular expressions.
     examples: BTreeSet<Place>,
+    /// Each open expression that has examples: its start, its trace and those examples.
+    open_expressions: Vec<(Place, Trace, Vec<Place>)>,
 }
 
 impl<'m> Visits<'m> {
     pub(super) fn new(moment: Moment<'m>, host: &'m str) -> Self {
         let (follower, whole) = Follower::start(moment.facts, Some(moment.live), host);
         let (mut traces, mut examples) = (BTreeMap::<Place, Trace>::new(), BTreeSet::new());
+        let mut open_expressions = Vec::new();
         let expressions = whole.paths.iter().filter(|trace| trace.expression.is_some()).count();
         let rank = |trace: &Trace| (fails(trace), trace.expression.is_some());
         let is_open = |trace: &Trace| trace.entry < Entry::Login;
@@ -148,12 +151,32 @@ impl<'m> Visits<'m> {
             let stands_for_all =
                 |example: &Place| !is_open(&trace) || follower.at(&example.start).paths.iter().any(is_open);
             if own.iter().any(stands_for_all) {
-                examples.extend(own);
+                examples.extend(own.clone());
+                if is_open(&trace) {
+                    open_expressions.push((place, trace, own));
+                }
             } else if traces.get(&place).is_none_or(|known| rank(&trace) > rank(known)) {
                 traces.insert(place, trace);
             }
         }
-        Self { moment, host, follower, traces, examples }
+        Self { moment, host, follower, traces, examples, open_expressions }
+    }
+
+    /// Also follows the start of each open expression whose examples other routes had made public already. Those say nothing
+    /// about its other paths.
+    pub(super) fn compared_with(mut self, old: &Self) -> Self {
+        let former = BTreeSet::from_iter(old.examples.iter().map(|example| &example.start));
+        let was_open = |example: &Place| {
+            let visit = old.at(example, None);
+            !former.contains(&example.start)
+                && visit.is_some_and(|visit| visit.gets == Gets::Answer && visit.entry < Entry::Login)
+        };
+        for (place, trace, examples) in std::mem::take(&mut self.open_expressions) {
+            if examples.iter().all(was_open) {
+                self.traces.entry(place).or_insert(trace);
+            }
+        }
+        self
     }
 
     /// The places that manifests name, also behind a published Gateway.

@@ -157,7 +157,7 @@ fn a_prefix_becomes_an_exact_path() {
             &expect![[r#"
                 - web.example.com/* is withdrawn
                     Why      no manifest asks for it
-                    Admits   anybody, without a login
+                    Admits   at / (exact): anybody, without a login
                     Path     / is removed, and went to Service default/web:80
                     Path     / (exact) is new, and goes to Service default/web:80
                 Plan: 1 path is withdrawn. 1 write to Cloudflare. (2)
@@ -189,6 +189,7 @@ fn a_wildcard_login_covers_the_public_hosts_and_a_policy_names_them() {
             ("www.example.com/", Some(Entry::Login)),
             &expect![[r#"
                 ~ web.example.com gets a login
+                    Admits   me@example.com
                 ~ www.example.com gets a login
                     Admits   me@example.com
                 + me@example.com gains *.example.com, and keeps shop.example.com, web.example.com and www.example.com
@@ -296,7 +297,7 @@ fn host_ownership_gives_a_host_to_the_wildcard_of_another_namespace() {
                 Why      its visitors get Service proxy/web in place of default/web
                 Went to  Service default/web:80, through the tunnel edge
                 DNS      its CNAME record in example.com is deleted
-            Plan: 1 resource is blocked, 1 host reaches another namespace, 1 route gets an Event. 2 writes to Cloudflare. (1)
+            Plan: 1 route has an error, 1 host reaches another namespace, 1 route gets an Event. 2 writes to Cloudflare. (1)
         "#]]
         .assert_eq(&view(&ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap()));
         run(world).await;

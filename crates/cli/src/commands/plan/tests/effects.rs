@@ -214,3 +214,34 @@ fn the_gate_fails_for_the_last_mail_server_of_a_name() {
         gate(world, &["--delete", "--allow-withdrawn", "example.org"], &both).await.passes(&[]);
     });
 }
+
+#[test]
+fn an_expression_is_new_although_another_route_had_published_its_examples() {
+    beside_serving_cluster("", async |world| {
+        serve(world, &route(OWN, "v5", ("/api/v5", "Prefix"), "")).await;
+        let findings = plan_of(world, &Apply(route(OWN, "all", ("/api/v[1-5]/.*", REGEX), ""))).await;
+        assert!(said(&findings).contains(" NewPublic "), "{}", said(&findings));
+    });
+}
+
+#[test]
+fn a_public_path_of_a_published_class_says_that_it_gets_a_protected_service() {
+    let hook = route("traefik", "hook", ("/hook", "Prefix"), PUBLIC);
+    behind_traefik(
+        &(published("traefik") + &root("traefik", LOGIN).replace("name: web", "name: admin") + &hook),
+        async |world| {
+            let findings = plan_of(world, &Apply(hook.replace("name: web", "name: admin"))).await;
+            expect![[r#"
+                ~ shop.example.com changes
+                    Admits   at /hook: anybody, without a login
+                    Admits   at /: me@example.com
+                    Path     /hook goes to Service default/admin, in place of Service default/web
+                    Note     Service default/admin also serves shop.example.com/, behind a login
+
+                Plan: 1 host changes. 0 writes to Cloudflare.
+            "#]]
+            .assert_eq(&text::render(&findings, Style::default()));
+            assert!(!findings.is_at_rest());
+        },
+    );
+}

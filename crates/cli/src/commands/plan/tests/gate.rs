@@ -208,7 +208,9 @@ fn a_private_route_that_joins_a_public_host_or_loses_its_filter_is_new() {
         apply(world, "{apiVersion: v1, kind: Service, metadata: {name: admin}, spec: {ports: [{port: 80}]}}");
         let filter = "[{filters: [{type: ExtensionRef, extensionRef: {group: example.com, kind: Auth, name: a}}], backendRefs";
         expect![[r#"
-            No changes. (0)
+            ~ shop.example.com changes, and stays public
+                Path     /admin goes to Service default/admin, in place of Service default/origin
+            Plan: 1 host changes. 0 writes to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&ask(world, Ask::apply(&admin("proxy"))).await.unwrap()));
         world.start();
@@ -225,6 +227,8 @@ fn a_private_route_that_joins_a_public_host_or_loses_its_filter_is_new() {
                 Goes to  Service default/origin:80, in place of a fixed answer with status 500
             ! shop.example.com/admin is new and public
                 Why      no AccessApplication covers it; so far, another route answers for it
+                Admits   anybody, without a login
+                Path     /admin goes to Service default/admin, in place of Service default/origin
             Plan: 1 new public host, 1 new public path. 1 write to Cloudflare. (2)
         "#]]
         .assert_eq(&view(&plan_of(world, &Apply(admin("proxy") + &route("web", "edge"))).await));

@@ -89,31 +89,33 @@ fn new_routes_show_their_hosts_and_warnings() {
             &ask(world, Ask::apply(&routes.concat())).await.unwrap(),
             &expect![[r#"
                 Summary
-                ! 2 resources are blocked: HTTPRoute default/refused, HTTPRoute default/web
+                ! 2 routes have an error: HTTPRoute default/refused, HTTPRoute default/web
                 ! 2 new public hosts: native.example.com, published.example.com
                 ~ 1 host changes: web.example.com
 
-                ! HTTPRoute default/refused is blocked (a.yaml:12)
+                ! HTTPRoute default/refused has an error (a.yaml:12)
                     NotAccepted: no listener of Gateway default/edge has the sectionName and port in
                       spec.parentRefs; remove them, or use one of http (port 80)
-                ! HTTPRoute default/web is blocked (a.yaml:22)
+                ! HTTPRoute default/web has an error (a.yaml:22)
                     RuleSkipped: spec.rules[0].matches[0].method: cloudflared cannot match more than the host and
                       path, so the rule is not served; remove it, or use another controller's Gateway and publish
                       that with annotation kflare.dev/publish-through
 
                 ! native.example.com is new and public
+                    Why      no AccessApplication covers it
+                    Goes to  Service default/origin:80, through the tunnel edge
+                    DNS      a new CNAME in example.com
                 ! published.example.com is new and public
                     Why      no AccessApplication covers it
                     Goes to  Service default/origin:80, through the tunnel edge
                     DNS      a new CNAME in example.com
-                ~ web.example.com changes
-                    Admits   anybody, without a login
+                ~ web.example.com changes, and stays public
                     Goes to  a fixed answer with status 500, in place of Service default/origin:80
 
                 Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
                 Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
 
-                Plan: 2 resources are blocked, 2 new public hosts, 1 host changes. 2 writes to Cloudflare.
+                Plan: 2 routes have an error, 2 new public hosts, 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
     });

@@ -252,7 +252,7 @@ fn what_is_left_out_is_told_path_by_path() {
         shows(
             &findings,
             &expect![[r#"
-                ! Ingress default/app is blocked (a.yaml:12)
+                ! Ingress default/app has an error (a.yaml:12)
                     PathRefused: path "/(" of host "app.example.com" is skipped: it is not a valid regular
                       expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`; until it is
                       corrected, requests below "/" return 503 unless a longer path matches
@@ -270,7 +270,7 @@ fn what_is_left_out_is_told_path_by_path() {
                     Path     /api goes to a fixed answer with status 503
                     DNS      not written, because of a conflicting record
 
-                Plan: 1 resource is blocked, 1 host changes. 2 writes to Cloudflare.
+                Plan: 1 route has an error, 1 host changes. 2 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
@@ -293,12 +293,12 @@ fn a_bad_annotation_keeps_what_stands() {
         shows(
             &findings,
             &expect![[r#"
-                ! Ingress default/app is blocked (a.yaml:12)
+                ! Ingress default/app has an error (a.yaml:12)
                     TransformFailed: invalid value "yes please" for annotation
                       cloudflare-tunnel-ingress-controller.strrl.dev/proxy-ssl-verify, available values: "on" or
                       "off"; the existing tunnel rules are kept
 
-                Plan: 1 resource is blocked. 0 writes to Cloudflare.
+                Plan: 1 route has an error. 0 writes to Cloudflare.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
@@ -314,8 +314,8 @@ fn an_ingress_of_another_class_is_passed_over() {
         shows(
             &findings,
             &expect![[r#"
-                Note: kflare does not publish Ingress default/app: it gets no rules, and any that kflare created are
-                      removed.
+                Note: kflare does not publish Ingress default/app, because IngressClass nginx was not found; if it
+                      is for kflare, add its manifest.
 
                 No changes.
             "#]],

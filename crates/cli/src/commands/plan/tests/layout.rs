@@ -118,6 +118,7 @@ fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
                 Admits   at /hook: anybody, without a login
                 Admits   at /: ann@example.com
                 Path     /hook goes to Service default/wiki:80, in place of Service default/api:80
+                Note     Service default/wiki also serves wiki.example.com/, behind a login
 
             Plan: 1 host changes. 1 write to Cloudflare.
 
@@ -129,32 +130,29 @@ fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
             Plan: 1 path gets a login. 2 writes to Cloudflare.
 
             # paths
-            ~ www.example.com changes
-                Admits   anybody, without a login
+            ~ www.example.com changes, and stays public
                 Goes to  Service default/wiki:80, in place of Service default/web:80
                 Path     /api is removed, and went to Service default/api:80
                 Path     /v2 is new, and goes to Service default/api:80
+                Note     Service default/wiki also serves wiki.example.com/, behind a login
 
             Plan: 1 host changes. 1 write to Cloudflare.
 
             # a setting
-            ~ www.example.com changes
-                Admits   anybody, without a login
+            ~ www.example.com changes, and stays public
                 Origin   httpHostHeader: (not set) -> inner.example.com
                 Origin   at /api, httpHostHeader: (not set) -> inner.example.com
 
             Plan: 1 host changes. 1 write to Cloudflare.
 
             # dot segments
-            ~ www.example.com changes
-                Admits   anybody, without a login
+            ~ www.example.com changes, and stays public
                 Path     requests with .. are no longer refused
 
             Plan: 1 host changes. 1 write to Cloudflare.
 
             # the tunnel
-            ~ www.example.com changes
-                Admits   anybody, without a login
+            ~ www.example.com changes, and stays public
                 Through  the tunnel spare, in place of the tunnel blue
                 DNS      its CNAME record now leads to the tunnel spare
 
@@ -244,7 +242,11 @@ fn a_plan_of_many_hosts_begins_with_a_summary_that_fits_one_screen() {
             + 29 new hosts behind a login: app0.example.com, app1.example.com, app10.example.com and 26 more
             + 1 resource to create: DNSRecord default/mail"#]]
         .assert_eq(text.split("\n\n").next().unwrap());
-        assert_eq!(text.matches(" is new, behind a login\n").count(), 29, "{text}");
+        assert!(
+            text.contains("+ each of 29 hosts is new, behind a login\n    Admits   ann@example.com\n"),
+            "{text}"
+        );
+        assert!((0..30).all(|number| text.contains(&format!(" app{number}.example.com"))), "{text}");
     });
 }
 
@@ -270,7 +272,7 @@ fn the_fields_of_every_sample_have_the_names_of_its_manifest() {
             created.insert(kind.name);
         }
         // A token shows the rights that follow from its permissions, and a manifest's filters have Cloudflare's names too.
-        assert_eq!(foreign, ["APIToken rights", "APIToken expiresOn", "NotificationPolicy tunnel_id"]);
+        assert_eq!(foreign, ["APIToken rights", "NotificationPolicy tunnel_id"]);
         assert!(created.len() > 45, "{created:?}");
     });
 }

@@ -49,7 +49,7 @@ fn a_login_on_a_path_of_a_served_site() {
                 Why      Access (no application): requests return 503 until the route's login exists; if that lasts, see the route's Events
                 Admits   anybody, without a login
                 Path     /admin is new, and goes to a fixed answer with status 503
-            Plan: 1 resource is blocked, 1 path goes down. 1 write to Cloudflare. (1)
+            Plan: 1 route has an error, 1 path goes down. 1 write to Cloudflare. (1)
             gate: ["--fail-on down: blog.example.com/admin would go down"]
             edge: [Some(Public), None]
 

@@ -83,7 +83,7 @@ fn an_edit_of_the_annotation_speaks_of_people() {
         expect![[r#"
             ~ wiki.example.com changes
                 Admits   ann@example.com, carol@example.com, me@example.com
-                Login    AccessApplication default/wiki.example.com changes
+                Login    its list of people changes
             - bob@example.com loses wiki.example.com, and keeps crm.example.com
                 an open session can last up to 24h, unless you revoke it in the dashboard
             + carol@example.com gains wiki.example.com

@@ -99,14 +99,14 @@ fn a_removal_that_changes_nothing_says_so_and_a_move_to_a_policy_does_not() {
             said += &view(&plan_of(world, &Apply(manifests)).await);
         }
         expect![[r#"
-            - bob@example.com is removed, but keeps wiki.example.com
+            - bob@example.com is removed from a rule, but keeps wiki.example.com
               AccessGroup default/team changes, and protects wiki.example.com
             Plan: 1 resource to change. 1 write to Cloudflare. (2)
             Plan: 1 resource to create, 1 resource to change. 2 writes to Cloudflare. (2)
             - @example.org loses wiki.example.com, and keeps no host
                 an open session can last up to 24h, unless you revoke it in the dashboard
             + ann@example.com is added, but gains no host, and keeps wiki.example.com
-            Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)
+            Plan: 1 mail domain loses access, 1 resource to change. 1 write to Cloudflare. (2)
             - ann@example.com loses wiki.example.com, and keeps no host
                 an open session can last up to 24h, unless you revoke it in the dashboard
             Plan: 1 user loses access, 1 resource to change. 1 write to Cloudflare. (2)

@@ -67,8 +67,7 @@ fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() 
                 action: block
                 will run as rule 4 of 5, after WAFCustomRule default/a
             ~ WAFCustomRule default/c changes (a.yaml:2)
-                position: 4 -> 2
-                will run as rule 2 of 5, after unmanaged rule "Allow the\u{1b}[31m office"
+                will run as rule 2 of 5, after unmanaged rule "Allow the\u{1b}[31m office"; it is rule 4 now
 
             Note: the plan cannot tell which visitors are stopped or redirected by WAFCustomRule default/c, WAFCustomRule default/d.
 

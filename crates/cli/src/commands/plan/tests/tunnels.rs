@@ -73,7 +73,7 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
         shows(
             &findings,
             &expect![[r#"
-                ! Ingress default/later is blocked (a.yaml:2)
+                ! Ingress default/later has an error (a.yaml:2)
                     DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because
                       Ingress default/web uses that host there; it is still served, and moves once no route names
                       that tunnel; until then, this Ingress gets traffic only if it was served there too
@@ -82,7 +82,7 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
                     Admits   anybody, without a login
                     Goes to  Service default/web:80, through the tunnel two
 
-                Plan: 1 resource is blocked, 1 host changes. 1 write to Cloudflare.
+                Plan: 1 route has an error, 1 host changes. 1 write to Cloudflare.
             "#]],
         );
         let facts = json::render(&findings);

@@ -41,7 +41,9 @@ const HINTS: [&str; 2] = ["/version", "/apis/gateway.networking.k8s.io/v1"];
 
 /// The runs in which the token lacks a permission that no manifest needs, which is not worth a warning. Any other failure of
 /// these routes must be named.
-const UNNEEDED: [&str; 3] = [
+const UNNEEDED: [&str; 4] = [
+    // A load balancer in place of an unproxied record. Without it, the host's login counts as bypassed, which is the safe side.
+    "plan --delete DNSRecord: 403 after 0 for /zones/{zone_id}/load_balancers",
     // The rules of another cluster's tunnel, to which a pool leads.
     "check: 403 after 3 for /accounts/{account_id}/cfd_tunnel/{tunnel_id}/configurations",
     // The records of a host that only has a login.

@@ -420,7 +420,7 @@ fn the_view_is_in_every_format_and_has_the_hosts_that_were_made_in_the_dashboard
         .assert_eq(&format::json(&json::render(&findings)["visitors"]));
         assert!(
             markdown::render(&findings, false)
-                .contains("#### Hosts\n\n```diff\n! wiki.example.com goes down\n")
+                .contains("#### Hosts\n\n```diff\n! shop.example.com goes down\n")
         );
         assert_eq!(exit_code(&findings), ExitCode::from(CHANGES));
     });

@@ -75,7 +75,10 @@ impl Fields<'_> {
         let exact = [&diff.from, &diff.to].map(|value| self.shown(diff.field, value));
         let has_settings = self.kind.traits().has_settings;
         let pruned = exact.clone().map(|value| if has_settings { value } else { self.pruned(value) });
-        if pruned.iter().any(|value| self.needs_manifest(diff.field, value)) && self.follows_from_edit(diff) {
+        if pruned.iter().any(|value| self.needs_manifest(diff.field, value))
+            && !diff.to_string().contains(HIDDEN)
+            && self.follows_from_edit(diff)
+        {
             return difference::lines(
                 diff.field,
                 &self.specs.before[diff.field],
@@ -158,9 +161,10 @@ impl Fields<'_> {
         }
     }
 
-    /// Drops the members that are empty or off, and that the manifest does not name. Cloudflare returns many of those.
+    /// Drops the members that are empty or off, and that neither manifest names. Cloudflare returns many of those.
     fn pruned(&self, mut value: Value) -> Value {
         let mut named = BTreeSet::new();
+        add_names(&self.specs.before, &mut named);
         add_names(&self.specs.after, &mut named);
         prune(&mut value, &named);
         value
@@ -194,12 +198,18 @@ fn add_names<'v>(value: &'v Value, names: &mut BTreeSet<&'v str>) {
 fn prune(value: &mut Value, named: &BTreeSet<&str>) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(|item| prune(item, named)),
-        Value::Object(members) => members.retain(|name, member| {
-            prune(member, named);
-            // These are on unless they say otherwise.
-            let is_off = *member == false && name != "enabled";
-            named.contains(name.as_str()) || !(is_blank(member) || is_off)
-        }),
+        Value::Object(members) => {
+            members.values_mut().for_each(|member| prune(member, named));
+            let matters = |name: &String, member: &Value| {
+                // These are on unless they say otherwise.
+                let is_off = *member == false && name != "enabled";
+                named.contains(name.as_str()) || !(is_blank(member) || is_off)
+            };
+            // An object that has only such members is there for their sake.
+            if members.iter().any(|(name, member)| matters(name, member)) {
+                members.retain(|name, member| matters(name, member));
+            }
+        }
         _ => {}
     }
 }

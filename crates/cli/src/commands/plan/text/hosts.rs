@@ -7,11 +7,13 @@ use kinds::listing::abridged;
 use plan::dns::HostOutcome;
 use plan::routing::index::preview::{LiveState, TunnelRoutes};
 use plan::routing::tunnel::opened::Opened;
-use plan::trace::{Effect, Entry, Host, NAMED_USERS, Outcome, Question, Trace, VisitorChange, VisitorsView};
+use plan::trace::{
+    BackendChange, Effect, Entry, Host, NAMED_USERS, Outcome, Question, Trace, VisitorChange, VisitorsView,
+};
 use serde_json::Value;
 
 use super::block::{Block, Line};
-use super::rules::{HostRules, LOGIN, protected_services};
+use super::rules::{HostRules, LOGIN};
 use super::topic::{Extent, Topic, verbs};
 use super::{marked, records};
 use crate::commands::plan::action::Action;
@@ -21,6 +23,9 @@ use crate::preview::routes::{RoutingPlan, refusal, tunnel_phrase};
 
 /// The hosts that are named for one cause, if there is nothing else to say of them. An edit of a tunnel can have thousands.
 const HOSTS_SHOWN: usize = 10;
+
+/// More hosts than these with the same details get one entry.
+const APART_MAX: usize = 3;
 
 /// The paths that are named for one audience.
 const PATHS_SHOWN: usize = 8;
@@ -66,6 +71,7 @@ pub(super) fn blocks(findings: &Findings, verbose: bool) -> Vec<Block> {
             hosts.add_opened(opened, is_followed(findings));
         }
     }
+    findings.visitors.view.backends.iter().for_each(|change| hosts.add_backend(change));
     for object in &findings.objects {
         if let Some(host) = folded_login(object, findings) {
             hosts.add_login(host, object);
@@ -81,9 +87,17 @@ pub(super) fn blocks(findings: &Findings, verbose: bool) -> Vec<Block> {
         };
         stories.entry((story, details)).or_default().extend(headings);
     }
-    let mut blocks = Vec::from_iter(
-        stories.into_iter().map(|((_, details), headings)| block(&headings, details, verbose)),
-    );
+    let mut blocks = Vec::new();
+    for ((story, details), headings) in stories {
+        match (story.len(), headings.len()) {
+            (1, 2..) if details.is_empty() => blocks.push(block(&headings, details, verbose)),
+            (1, ..=APART_MAX) => {
+                blocks.extend(headings.chunks(1).map(|one| block(one, details.clone(), verbose)))
+            }
+            (1, _) => blocks.push(counted_block(&headings, details)),
+            _ => blocks.push(block(&headings, details, verbose)),
+        }
+    }
     blocks.sort_by(|one, other| one.subjects.first().cmp(&other.subjects.first()));
     blocks
 }
@@ -189,10 +203,9 @@ impl Hosts {
                 hosts.entry(rule.host.unwrap_or_default()).or_default().before.push((name, rule));
             }
         }
-        let protected = protected_services(&hosts);
         for (host, rules) in hosts {
             let is_anyway = served.anyway.has_rules_of(if host.is_empty() { "*" } else { host });
-            for line in rules.lines().into_iter().chain(rules.shared_services(&protected)) {
+            for line in rules.lines() {
                 let changes = self.of(host);
                 changes.verb = rules.verb();
                 changes.needs_audience |= !host.is_empty() && !rules.after.is_empty();
@@ -241,6 +254,22 @@ impl Hosts {
             verb: "becomes public, unless an application still covers it",
             place: url.clone(),
         });
+    }
+
+    fn add_backend(&mut self, change: &BackendChange) {
+        let (host, line) = match change {
+            BackendChange::Replaced { host, path, old, new } => (
+                host,
+                Line::labelled("Path", format!("{path} goes to Service {new}, in place of Service {old}")),
+            ),
+            BackendChange::Shared { host, service, protected } => {
+                let text = format!("Service {service} also serves {protected}, behind a login");
+                (host, Line::labelled("Note", text).in_tone(Tone::Unsure))
+            }
+        };
+        let changes = self.of(host);
+        changes.needs_audience = true;
+        changes.details.push((line, false));
     }
 
     fn add_login(&mut self, host: &str, object: &Finding) {
@@ -330,8 +359,6 @@ fn audiences(host: &Host) -> Vec<Line> {
 }
 
 fn block(headings: &[Heading], details: Vec<Line>, verbose: bool) -> Block {
-    let topic = |heading: &Heading| if heading.is_anyway { Topic::Anyway } else { heading.topic };
-    let subjects = Vec::from_iter(headings.iter().map(|heading| (topic(heading), heading.place.clone())));
     let mut lines = Vec::new();
     for same in headings.chunk_by(|one, next| (one.topic, &one.why) == (next.topic, &next.why)) {
         let count = if verbose || !details.is_empty() { same.len() } else { same.len().min(HOSTS_SHOWN) };
@@ -346,5 +373,23 @@ fn block(headings: &[Heading], details: Vec<Line>, verbose: bool) -> Block {
         lines.extend(same[0].why.iter().map(|why| Line::labelled("Why", why)));
     }
     lines.extend(details);
+    with_subjects(headings, lines)
+}
+
+/// Says once what happens to many hosts, and names them last.
+fn counted_block(headings: &[Heading], details: Vec<Line>) -> Block {
+    let Heading { is_anyway, topic, why, verb, .. } = &headings[0];
+    let title = format!("each of {} hosts {verb}", headings.len());
+    let mut lines = vec![Line::heading(topic.sign(), marked(title, *is_anyway))];
+    lines.extend(why.iter().map(|why| Line::labelled("Why", why)));
+    lines.extend(details);
+    let places = Vec::from_iter(headings.iter().map(|heading| heading.place.as_str()));
+    lines.push(Line::labelled("Hosts", places.join(", ")));
+    with_subjects(headings, lines)
+}
+
+fn with_subjects(headings: &[Heading], lines: Vec<Line>) -> Block {
+    let topic = |heading: &Heading| if heading.is_anyway { Topic::Anyway } else { heading.topic };
+    let subjects = Vec::from_iter(headings.iter().map(|heading| (topic(heading), heading.place.clone())));
     Block { topic: topic(&headings[0]), subjects, lines }
 }

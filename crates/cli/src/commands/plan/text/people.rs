@@ -88,7 +88,12 @@ fn of_direction(
     }
     let topic = if is_anyway { Topic::Anyway } else { own };
     let counted = all.iter().filter(|person| !is_anyway && person.has_effect());
-    Some(Block { topic, subjects: counted.map(|person| (topic, person.address.clone())).collect(), lines })
+    let subject = |person: &&PersonChange| match (person.address.starts_with('@'), direction) {
+        (true, Direction::Removed) => (Topic::DomainLoses, person.address.clone()),
+        (true, Direction::Added) => (Topic::DomainGains, person.address.clone()),
+        (false, _) => (own, person.address.clone()),
+    };
+    Some(Block { topic, subjects: counted.map(subject).collect(), lines })
 }
 
 /// Formats, for example, `bob@example.com loses wiki.example.com, and keeps crm.example.com`.

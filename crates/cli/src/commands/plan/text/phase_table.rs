@@ -20,10 +20,10 @@ pub(super) fn positions<'p>(phases: &'p [PhaseOrder], acts: &[Act]) -> BTreeMap<
                 (1, Some(next)) => format!("before {}", label(next)),
                 _ => format!("after {}", label(&phase.after[position - 2])),
             };
-            positions.insert(
-                resource,
-                format!("will run as rule {position} of {}, {neighbour}", phase.after.len()),
-            );
+            let former = row.before.map(|before| format!("; it is rule {before} now")).unwrap_or_default();
+            let count = phase.after.len();
+            positions
+                .insert(resource, format!("will run as rule {position} of {count}, {neighbour}{former}"));
         }
     }
     positions

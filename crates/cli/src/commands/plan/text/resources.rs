@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinds::table::Traits;
+use plan::shape::POSITION;
 use plan::{Act, MemberId, audit};
 use serde_json::Value;
 
@@ -76,6 +77,7 @@ fn traits(object: &Finding) -> Traits {
 /// Returns the topic of a resource, and the end of its heading. Being blocked takes precedence over any action.
 fn verdict(object: &Finding) -> (Topic, String) {
     let (topic, verb) = match object {
+        _ if object.is_at_rest() => (Topic::Other, " is in sync"),
         _ if object.blocker.is_some() => (Topic::Blocked, " is blocked"),
         _ if object.paused.is_some() => (Topic::Paused, " is paused"),
         _ if object.has(|action| matches!(action, Action::Delete(_))) => (Topic::Deleted, " is deleted"),
@@ -194,8 +196,11 @@ impl Context<'_> {
             }
             Action::Change(diffs) => {
                 let mut lines = Vec::from_iter(object.change_warning().map(str::to_owned));
+                // A rule's place in its phase is no field of the manifest, and has a line of its own.
+                let has_position = self.positions.contains_key(&object.member);
+                let diffs = diffs.iter().filter(|diff| !(has_position && diff.field == POSITION));
                 if let Some(fields) = self.fields(object) {
-                    lines.extend(diffs.iter().flat_map(|diff| fields.changed(diff)));
+                    lines.extend(diffs.flat_map(|diff| fields.changed(diff)));
                 }
                 // The losses of an object that is also deleted are shown with the deletion.
                 if object.is_changed() {

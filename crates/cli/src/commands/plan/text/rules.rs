@@ -130,19 +130,6 @@ impl<'r> HostRules<'r> {
         lines
     }
 
-    /// Says which Services of these rules were so far reached only behind a login. `protected` has a place of each.
-    pub(super) fn shared_services(&self, protected: &BTreeMap<&str, String>) -> Vec<Line> {
-        let open = BTreeSet::from_iter(
-            self.after.iter().filter(|(_, rule)| rule.is_open()).map(|(_, rule)| rule.service),
-        );
-        let line = |service: &str| {
-            let text =
-                format!("{} also serves {}, behind a login", backend_name(service), protected.get(service)?);
-            Some(Line::labelled("Note", text).in_tone(Tone::Unsure))
-        };
-        open.into_iter().filter_map(line).collect()
-    }
-
     /// Pairs the rules that differ by their paths. The root comes first.
     fn pairs(&self) -> Vec<Pair<'r>> {
         let mut paths = BTreeMap::<_, [VecDeque<LiveRule<'r>>; 2]>::new();
@@ -173,22 +160,6 @@ impl<'r> HostRules<'r> {
         let has_paths = self.after.iter().any(|(_, rule)| rule.forwards() && !matches_all(rule.path));
         has_paths && refuses(&self.before) && !refuses(&self.after)
     }
-}
-
-/// Returns the Services that a rule reaches with a token, and that none has reached without one so far. Each has such a host and path.
-pub(super) fn protected_services<'r>(hosts: &BTreeMap<&str, HostRules<'r>>) -> BTreeMap<&'r str, String> {
-    let mut protected = BTreeMap::new();
-    for (host, rules) in hosts {
-        for (_, rule) in
-            rules.after.iter().filter(|(_, rule)| rule.forwards() && rule.has_check() && !is_guard(rule))
-        {
-            protected.entry(rule.service).or_insert_with(|| format!("{host}{}", path_of(rule)));
-        }
-    }
-    for (_, rule) in hosts.values().flat_map(|rules| &rules.before).filter(|(_, rule)| rule.is_open()) {
-        protected.remove(rule.service);
-    }
-    protected
 }
 
 /// Names the tunnels that have one of these rules.

@@ -44,7 +44,10 @@ pub(super) enum Topic {
     Uncompared,
     HostStays,
     Url,
+    /// This and the like are for all people at a mail domain.
+    DomainLoses,
     Loses,
+    DomainGains,
     Gains,
     /// Another line about people.
     Audience,
@@ -83,7 +86,9 @@ impl Topic {
             | Self::Uncompared
             | Self::HostStays
             | Self::Url => Section::Hosts,
-            Self::Loses | Self::Gains | Self::Audience => Section::People,
+            Self::DomainLoses | Self::Loses | Self::DomainGains | Self::Gains | Self::Audience => {
+                Section::People
+            }
             Self::Anyway => Section::Anyway,
             Self::Note => Section::Notes,
             _ => Section::Resources,
@@ -110,10 +115,13 @@ impl Topic {
             | Self::Destroys
             | Self::Deleted
             | Self::RecordDeleted
+            | Self::DomainLoses
             | Self::Loses => ('-', Tone::Bad),
-            Self::Visitors(Effect::New, _) | Self::Created | Self::RecordCreated | Self::Gains => {
-                ('+', Tone::Good)
-            }
+            Self::Visitors(Effect::New, _)
+            | Self::Created
+            | Self::RecordCreated
+            | Self::DomainGains
+            | Self::Gains => ('+', Tone::Good),
             Self::Unjudged | Self::Uncompared => ('?', Tone::Unsure),
             Self::Adopted => ('=', Tone::Good),
             Self::Paused => ('|', Tone::Faint),
@@ -141,6 +149,8 @@ impl Topic {
             Self::HostChanges => ("host", "", "changes", "change"),
             Self::Uncompared => ("host", "", "is not compared", "are not compared"),
             Self::HostStays => ("host", "", "stays without a manifest", "stay without a manifest"),
+            Self::DomainLoses => ("mail domain", "", "loses access", "lose access"),
+            Self::DomainGains => ("mail domain", "", "gains access", "gain access"),
             Self::Loses => ("user", "", "loses access", "lose access"),
             Self::Gains => ("user", "", "gains access", "gain access"),
             Self::Publishes => ("change", "", "exposes something private", "expose something private"),
