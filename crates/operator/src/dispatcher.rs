@@ -115,8 +115,7 @@ impl Dispatcher {
         let mut state = self.context.shared.lock();
         state.queue.advance(now);
         let next_check = state.promote_urgent(self.context.parked.has_throttled_call(), now);
-        loop {
-            let Some(room) = self.room(reconciles.len()) else { break };
+        while let Some(room) = self.room(reconciles.len()) {
             let Some(slice) = next_slice(&mut state, self.timings.watch_backoff_first, room, now) else {
                 break;
             };

@@ -19,8 +19,7 @@ use crate::routing::model::{
     Exposed, HoldReason, HostOwnership, Notice, Objects, PathOutcome, Role, RouteState, RoutingConfig,
     SERVICE, Severity, Unshared, WatchScope,
 };
-use crate::routing::source::ingress::INGRESS_CLASS;
-use crate::routing::source::{RouteSource, Topology, was_served};
+use crate::routing::source::{RouteSource, SOURCES, Topology, was_served};
 use crate::routing::tunnel::ungranted::close_reported;
 use crate::trace::facts::{self, Connector, Facts, HostRoute, Route, push};
 use crate::trace::health::NOT_RECONCILED;
@@ -289,10 +288,9 @@ fn add_default_tunnel(facts: &mut Facts, all: &Resources<'_>, name: &str, id: Op
         _ => None,
     });
     // Without its class, a route may use any tunnel.
-    let link = match facts.unknown(&[INGRESS_CLASS.kind]) {
-        Some(unknown) if facts.surroundings.is_confined => {
-            Step::Tunnel.link("(of the IngressClass)", unknown)
-        }
+    let classes = Vec::from_iter(SOURCES.iter().map(|source| source.class.kind));
+    let link = match facts.unknown(&classes) {
+        Some(unknown) if facts.surroundings.is_confined => Step::Tunnel.link("(of the class)", unknown),
         _ => Step::Tunnel.link(format!("{name} (default tunnel)").trim(), Health::UNCHECKED),
     };
     let tunnel = facts::Tunnel {

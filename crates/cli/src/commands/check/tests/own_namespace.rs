@@ -82,7 +82,7 @@ fn status_traces_the_own_routes_and_calls_the_rest_unknown() {
             ?     DNS        other records: cannot read the kind PagesDomain outside your namespace
             ?     Access     applications: cannot read the kind AccessApplication outside your namespace
             ?     Worker     routes: cannot read the kind WorkerRoute outside your namespace
-            ?     Tunnel     (of the IngressClass): cannot read the kind IngressClass outside your namespace
+            ?     Tunnel     (of the class): cannot read the kind IngressClass outside your namespace
             ?     Connector  cloudflared: cannot read the kind Deployment outside your namespace
             ok    Route      Ingress shop/shop
             -     Service    shop/web:80: the sandbox runs no Pods
@@ -98,7 +98,7 @@ fn status_traces_the_own_routes_and_calls_the_rest_unknown() {
             ?     Access     AccessApplication shop/admin.example.com: cannot read the kind AccessPolicy outside your namespace
                   Admits     ada@example.com
             ?     Worker     routes: cannot read the kind WorkerRoute outside your namespace
-            ?     Tunnel     (of the IngressClass): cannot read the kind IngressClass outside your namespace
+            ?     Tunnel     (of the class): cannot read the kind IngressClass outside your namespace
             ?     Connector  cloudflared: cannot read the kind Deployment outside your namespace
             ok    Route      Ingress shop/admin
             -     Service    shop/web:80: the sandbox runs no Pods
@@ -113,7 +113,7 @@ fn status_traces_the_own_routes_and_calls_the_rest_unknown() {
             ?     DNS        other records: cannot read the kind PagesDomain outside your namespace
             ?     Access     applications: cannot read the kind AccessApplication outside your namespace
             ?     Worker     routes: cannot read the kind WorkerRoute outside your namespace
-            ?     Tunnel     (of the IngressClass): cannot read the kind IngressClass outside your namespace
+            ?     Tunnel     (of the class): cannot read the kind IngressClass outside your namespace
             ?     Connector  cloudflared: cannot read the kind Deployment outside your namespace
             FAIL  Route      Ingress shop/gone: BackendUnavailable: path "/" of host "gone.example.com" returns 503: Service shop/gone does not exist
                   ^ first broken link
@@ -133,13 +133,23 @@ fn status_traces_the_own_routes_and_calls_the_rest_unknown() {
             The status is incomplete
             ?     you may read only namespace shop: `kflare check --visit HOST` shows what a visitor gets
         "#]].assert_eq(&traces.join("\n"));
+        let of_flag = snapshot(&runner.world, "default", "-n shop").await;
+        assert_eq!(traced(&of_flag, "admin.example.com").unwrap(), traces[1]);
+        assert!(of_flag.installation.summary.starts_with("you may not list all Deployments"));
+    });
+}
+
+#[test]
+fn the_overview_has_the_own_hosts_and_says_what_it_lacks() {
+    in_shop(async |runner| {
+        let of_context = snapshot(&runner.world, "shop", "").await;
         expect![[r#"
             Hosts with a warning
             ?     2 hosts: Zone (zones): cannot read the kind Zone outside your namespace
                     protection unknown: admin.example.com, shop.example.com
 
             Resources
-            -     Tunnel (of the IngressClass): 3 hosts
+            -     Tunnel (of the class): 3 hosts
             ?     └─ Connector cloudflared: cannot read the kind Deployment outside your namespace
             ok    1 healthy
 
@@ -152,10 +162,6 @@ fn status_traces_the_own_routes_and_calls_the_rest_unknown() {
             Trace a host with `kflare status HOST`.
             1 of 3 hosts broken, 2 unknown, 62 kinds not read.
         "#]].assert_eq(&overview_of(&of_context));
-
-        let of_flag = snapshot(&runner.world, "default", "-n shop").await;
-        assert_eq!(traced(&of_flag, "admin.example.com").unwrap(), traces[1]);
-        assert!(of_flag.installation.summary.starts_with("you may not list all Deployments"));
     });
 }
 

@@ -69,12 +69,8 @@ fn the_gate_calls_a_customers_host_new_and_public_whichever_part_comes_last() {
     let unnamed = saas("web").replace("fallbackOrigin: web.example.com", "minTLSVersion: '1.2'");
     judged(&mut out, "the route, with the dashboard's origin", &(unnamed + &own), Ask::apply(&route));
     judged(&mut out, "a server as the origin", &(saas("server") + &server()), Ask::apply(&own));
-    judged(
-        &mut out,
-        "with a login",
-        &(saas("web") + &own),
-        Ask::apply(&ingress("kflare.dev/login: me@example.com")),
-    );
+    let protected = ingress("kflare.dev/login: me@example.com");
+    judged(&mut out, "with a login", &(saas("web") + &own), Ask::apply(&protected));
     let edit = own.replace("hostname:", "ssl: {method: http}, hostname:");
     judged(&mut out, "another method", &served, Ask::apply(&edit));
     judged(&mut out, "an origin without a record", &served, Ask::apply(&saas("gone")));

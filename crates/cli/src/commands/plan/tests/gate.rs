@@ -31,12 +31,8 @@ fn failing(findings: &Findings, allowed: &str) -> Vec<FailOn> {
 fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_list() {
     in_world(options(), async |world| {
         serve_both(world, "").await;
-        let internal = gateway_object(
-            "Gateway",
-            "internal",
-            "gatewayClassName: envoy, listeners: [{name: http, port: 80, protocol: HTTP}]",
-        );
-        apply(world, &(internal + &route("admin", "internal")));
+        let spec = "gatewayClassName: envoy, listeners: [{name: http, port: 80, protocol: HTTP}]";
+        apply(world, &(gateway_object("Gateway", "internal", spec) + &route("admin", "internal")));
         let moved = route("admin", "proxy");
         let mut findings = ask(world, Ask::apply(&moved)).await.unwrap();
         expect![[r#"

@@ -80,8 +80,9 @@ fn the_ingress_of_the_readme_gets_the_plan_that_the_readme_shows() {
     });
 }
 
-#[test]
-fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
+/// Plans ordinary edits of two hosts.
+fn plans_of_edits() -> String {
+    let mut shown = String::new();
     let (login, public) = ("kflare.dev/login: ann@example.com", "kflare.dev/public: 'true'");
     let hook = |service: &str| {
         route("wiki", &format!("/hook={service}"), public).replacen("name: wiki,", "name: hook,", 1)
@@ -94,7 +95,6 @@ fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
         let zone = world.cloudflare.zones()[0]["id"].as_str().unwrap().to_owned();
         let address = json!({ "type": "A", "name": "old", "content": "192.0.2.1", "proxied": true });
         world.cloudflare.put_record(&zone, address).unwrap();
-        let mut shown = String::new();
         for (name, edit) in [
             ("a public path gets a protected Service", Apply(hook("wiki"))),
             ("a public path goes", Delete(hook("api"))),
@@ -112,80 +112,85 @@ fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
             let _ =
                 writeln!(shown, "# {name}\n{}", text::render(&plan_of(world, &edit).await, Style::default()));
         }
-        expect![[r#"
-            # a public path gets a protected Service
-            ~ wiki.example.com changes
-                Admits   at /hook: anybody, without a login
-                Admits   at /: ann@example.com
-                Path     /hook goes to Service default/wiki:80, in place of Service default/api:80
-                Note     Service default/wiki also serves wiki.example.com/, behind a login
-
-            Plan: 1 host changes. 1 write to Cloudflare.
-
-            # a public path goes
-            ~ wiki.example.com/hook gets a login
-                Admits   ann@example.com
-                Path     /hook is removed, and went to Service default/api:80
-
-            Plan: 1 path gets a login. 2 writes to Cloudflare.
-
-            # paths
-            ~ www.example.com changes, and stays public
-                Goes to  Service default/wiki:80, in place of Service default/web:80
-                Path     /api is removed, and went to Service default/api:80
-                Path     /v2 is new, and goes to Service default/api:80
-                Note     Service default/wiki also serves wiki.example.com/, behind a login
-
-            Plan: 1 host changes. 1 write to Cloudflare.
-
-            # a setting
-            ~ www.example.com changes, and stays public
-                Origin   httpHostHeader: (not set) -> inner.example.com
-                Origin   at /api, httpHostHeader: (not set) -> inner.example.com
-
-            Plan: 1 host changes. 1 write to Cloudflare.
-
-            # dot segments
-            ~ www.example.com changes, and stays public
-                Path     requests with .. are no longer refused
-
-            Plan: 1 host changes. 1 write to Cloudflare.
-
-            # the tunnel
-            ~ www.example.com changes, and stays public
-                Through  the tunnel spare, in place of the tunnel blue
-                DNS      its CNAME record now leads to the tunnel spare
-
-            Plan: 1 host changes. 3 writes to Cloudflare.
-
-            # a login
-            ~ www.example.com gets a login
-                Admits   ann@example.com
-                Login    cloudflared starts to check it at /, /api
-
-            Plan: 1 host gets a login. 3 writes to Cloudflare.
-
-            # an adoption
-            ~ old.example.com gets a route
-                Admits   anybody, without a login
-                Goes to  Service default/web:80, through the tunnel blue
-                DNS      the existing A record in example.com is deleted to make room
-                DNS      a new CNAME in example.com
-
-            Plan: 1 host changes. 2 writes to Cloudflare.
-
-            # a deletion
-            - www.example.com is withdrawn
-                Why      no manifest asks for it
-                Went to  Service default/web:80, through the tunnel blue
-                Path     /api went to Service default/api:80
-                DNS      its CNAME record in example.com is deleted
-
-            Plan: 1 host is withdrawn. 2 writes to Cloudflare.
-
-        "#]]
-        .assert_eq(&shown);
     });
+    shown
+}
+
+#[test]
+fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
+    expect![[r#"
+        # a public path gets a protected Service
+        ~ wiki.example.com changes
+            Admits   at /hook: anybody, without a login
+            Admits   at /: ann@example.com
+            Path     /hook goes to Service default/wiki:80, in place of Service default/api:80
+            Note     Service default/wiki also serves wiki.example.com/, behind a login
+
+        Plan: 1 host changes. 1 write to Cloudflare.
+
+        # a public path goes
+        ~ wiki.example.com/hook gets a login
+            Admits   ann@example.com
+            Path     /hook is removed, and went to Service default/api:80
+
+        Plan: 1 path gets a login. 2 writes to Cloudflare.
+
+        # paths
+        ~ www.example.com changes, and stays public
+            Goes to  Service default/wiki:80, in place of Service default/web:80
+            Path     /api is removed, and went to Service default/api:80
+            Path     /v2 is new, and goes to Service default/api:80
+            Note     Service default/wiki also serves wiki.example.com/, behind a login
+
+        Plan: 1 host changes. 1 write to Cloudflare.
+
+        # a setting
+        ~ www.example.com changes, and stays public
+            Origin   httpHostHeader: (not set) -> inner.example.com
+            Origin   at /api, httpHostHeader: (not set) -> inner.example.com
+
+        Plan: 1 host changes. 1 write to Cloudflare.
+
+        # dot segments
+        ~ www.example.com changes, and stays public
+            Path     requests with .. are no longer refused
+
+        Plan: 1 host changes. 1 write to Cloudflare.
+
+        # the tunnel
+        ~ www.example.com changes, and stays public
+            Through  the tunnel spare, in place of the tunnel blue
+            DNS      its CNAME record now leads to the tunnel spare
+
+        Plan: 1 host changes. 3 writes to Cloudflare.
+
+        # a login
+        ~ www.example.com gets a login
+            Admits   ann@example.com
+            Login    cloudflared starts to check it at /, /api
+
+        Plan: 1 host gets a login. 3 writes to Cloudflare.
+
+        # an adoption
+        ~ old.example.com gets a route
+            Admits   anybody, without a login
+            Goes to  Service default/web:80, through the tunnel blue
+            DNS      the existing A record in example.com is deleted to make room
+            DNS      a new CNAME in example.com
+
+        Plan: 1 host changes. 2 writes to Cloudflare.
+
+        # a deletion
+        - www.example.com is withdrawn
+            Why      no manifest asks for it
+            Went to  Service default/web:80, through the tunnel blue
+            Path     /api went to Service default/api:80
+            DNS      its CNAME record in example.com is deleted
+
+        Plan: 1 host is withdrawn. 2 writes to Cloudflare.
+
+    "#]]
+    .assert_eq(&plans_of_edits());
 }
 
 #[test]

@@ -63,11 +63,8 @@ fn a_record_that_cannot_share_its_name_is_blocked_as_in_the_operator() {
 #[test]
 fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
     in_world(Options::default(), async |world| {
-        let kept = record("kept", "type: A, content: 192.0.2.2").replacen(
-            "kept",
-            "kept, annotations: {kflare.dev/deletion-policy: retain}",
-            1,
-        );
+        let retained = "kept, annotations: {kflare.dev/deletion-policy: retain}";
+        let kept = record("kept", "type: A, content: 192.0.2.2").replacen("kept", retained, 1);
         let manifests = format!("{ZONE}{}{kept}", record("www", "type: A, content: 192.0.2.1"));
         apply(world, &manifests);
         run(world).await;
