@@ -157,7 +157,7 @@ fn a_prefix_becomes_an_exact_path() {
             &expect![[r#"
                 - web.example.com/* is withdrawn
                     Why      no manifest asks for it
-                    Admits   at / (exact): anybody, without a login
+                    Admits   at / (exact): anybody, without a login, as before
                     Path     / is removed, and went to Service default/web:80
                     Path     / (exact) is new, and goes to Service default/web:80
                 Plan: 1 path is withdrawn. 1 write to Cloudflare. (2)

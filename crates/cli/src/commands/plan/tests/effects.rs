@@ -233,7 +233,7 @@ fn a_public_path_of_a_published_class_says_that_it_gets_a_protected_service() {
             let findings = plan_of(world, &Apply(hook.replace("name: web", "name: admin"))).await;
             expect![[r#"
                 ~ shop.example.com changes
-                    Admits   at /hook: anybody, without a login
+                    Admits   at /hook: anybody, without a login, as before
                     Admits   at /: me@example.com
                     Path     /hook goes to Service default/admin, in place of Service default/web
                     Note     Service default/admin also serves shop.example.com/, behind a login

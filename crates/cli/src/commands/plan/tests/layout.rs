@@ -121,7 +121,7 @@ fn each_change_of_a_rule_or_a_record_has_a_line_under_its_host() {
     expect![[r#"
         # a public path gets a protected Service
         ~ wiki.example.com changes
-            Admits   at /hook: anybody, without a login
+            Admits   at /hook: anybody, without a login, as before
             Admits   at /: ann@example.com
             Path     /hook goes to Service default/wiki:80, in place of Service default/api:80
             Note     Service default/wiki also serves wiki.example.com/, behind a login

@@ -47,14 +47,14 @@ fn a_login_on_a_path_of_a_served_site() {
         expect![[r#"
             ! blog.example.com/admin goes down
                 Why      Access (no application): requests return 503 until the route's login exists; if that lasts, see the route's Events
-                Admits   anybody, without a login
+                Admits   anybody, without a login, as before
                 Path     /admin is new, and goes to a fixed answer with status 503
             Plan: 1 route has an error, 1 path goes down. 1 write to Cloudflare. (1)
             gate: ["--fail-on down: blog.example.com/admin would go down"]
             edge: [Some(Public), None]
 
             ~ blog.example.com changes
-                Admits   at /: anybody, without a login
+                Admits   at /: anybody, without a login, as before
                 Admits   at /admin: bob@example.com
                 Path     /admin goes to Service default/web:80, in place of a fixed answer with status 503
                 Login    cloudflared starts to check it at /admin
@@ -64,7 +64,7 @@ fn a_login_on_a_path_of_a_served_site() {
             edge: [Some(Public), Some(Login)]
 
             ~ blog.example.com changes
-                Admits   at /: anybody, without a login
+                Admits   at /: anybody, without a login, as before
                 Admits   at /admin: bob@example.com
                 Path     /admin is removed, and went to Service default/web:80
             Plan: 1 host changes. 1 write to Cloudflare. (2)
@@ -139,7 +139,7 @@ fn an_application_that_is_deleted_with_its_route_stays() {
     serving(&(route("site", "/", "") + &admin), false, async |world| {
         expect![[r#"
             ~ blog.example.com changes
-                Admits   at /: anybody, without a login
+                Admits   at /: anybody, without a login, as before
                 Admits   at /admin: me@example.com
                 Path     /admin is removed, and went to Service default/web:80
                 Login    cloudflared stops checking it at blog.example.com/admin

@@ -321,7 +321,13 @@ impl Changes {
         };
         let mut details = Vec::new();
         if !stays_public && !self.headings.iter().any(says_all) {
-            details.extend(after.iter().flat_map(audiences));
+            let may_open = |heading: &Heading| match heading.topic {
+                Topic::Visitors(effect, _) => [Effect::Public, Effect::NewPublic].contains(&effect),
+                topic => topic != Topic::HostChanges,
+            };
+            let opens_nothing =
+                is_followed(findings) && self.verb.is_none() && !self.headings.iter().any(may_open);
+            details.extend(after.iter().flat_map(|host| audiences(host, opens_nothing)));
         }
         let is_all_anyway =
             self.headings[0].is_anyway && self.details.iter().all(|(_, is_anyway)| *is_anyway);
@@ -333,14 +339,15 @@ impl Changes {
     }
 }
 
-/// Says who may enter a host afterwards, with a line for each audience.
-fn audiences(host: &Host) -> Vec<Line> {
+/// Says who may enter a host afterwards, with a line for each audience. `opens_nothing` says that no path becomes public.
+fn audiences(host: &Host, opens_nothing: bool) -> Vec<Line> {
     // Nobody enters where requests fail, but a new host may still lack its Service.
     let works = |trace: &&Trace| trace.outcome != Outcome::Error;
     let has_working = host.paths.iter().any(|trace| works(&trace));
     let mut paths = BTreeMap::<_, BTreeSet<&str>>::new();
     for trace in host.paths.iter().filter(|trace| !has_working || works(trace)) {
         let who = match (trace.entry, trace.people.summary()) {
+            (Entry::Public, _) if opens_nothing => "anybody, without a login, as before".to_owned(),
             (Entry::Public, _) => "anybody, without a login".to_owned(),
             (Entry::Anybody, _) => "anybody who logs in".to_owned(),
             (Entry::Nobody, _) => "nobody".to_owned(),
