@@ -138,7 +138,7 @@ pull_request_job_has_enough_rights() {
     control POST tokens --data "{\"secret\": \"token-that-only-reads\", \"account_id\": \"$ACCOUNT_ID\", \"permissions\": $reads}" >/dev/null
     resource Tunnel public 'name: public, accountRef: {name: main}' >"$scratch/tunnel.yaml"
     eventually "the job plans a Tunnel" plan_passes_as_job
-    grep -q 'CLOUDFLARE_API_TOKEN is used instead' "$scratch/plan.log" || fail "the job has read the operator's Secret"
+    grep -q 'so CLOUDFLARE_API_TOKEN is used' "$scratch/plan.log" || fail "the job has read the operator's Secret"
     holds "the rights and the read-only token of a pull request's job suffice to plan a Tunnel"
 }
 
