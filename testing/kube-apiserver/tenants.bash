@@ -43,7 +43,7 @@ row() {
 preview_shows_the_restricted_account() {
     steps_of docs/shared-clusters.md '^## Preview' '^Everything else' >"$scratch/preview"
     # A plan with changes exits with 2.
-    env -C "$scratch" bash -o pipefail preview >"$scratch/preview.log" 2>&1 || [ $? -eq 2 ] || fail "the preview fails"
+    env -C "$scratch" KFLARE_VERBOSE=true bash -o pipefail preview >"$scratch/preview.log" 2>&1 || [ $? -eq 2 ] || fail "the preview fails"
     grep -q 'CloudflareAccount main' "$scratch/preview.log" || fail "the preview lacks the account"
 }
 
