@@ -12,7 +12,7 @@ use crate::routing::index::mass_removal::{Delay, Removal};
 use crate::routing::index::store::Row;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::{Exposed, KnownRules, Moment, UNAVAILABLE, forwards};
-use crate::routing::source::ingress::{INGRESS, PublishedClass, SOURCE};
+use crate::routing::source::ingress::{ClassName, INGRESS, INGRESS_CLASS, Outline, PublishedClass, SOURCE};
 use crate::routing::tunnel::attribution::{id, placeholder};
 use crate::routing::tunnel::live::LiveRule;
 
@@ -46,6 +46,7 @@ impl Index {
         let synced = tunnels().filter_map(|tunnel| tunnel.rules.at).min().unwrap_or(self.watched.first);
         let edited = self.rows(INGRESS).filter(|(_, row)| row.changed > synced);
         excluded.extend(edited.flat_map(|(_, row)| &row.outline().rules).map(|rule| rule.host.as_str()));
+        excluded.extend(self.hosts_with_fallback(&lost));
         for outline in
             lost.iter().filter(|outline| !self.memory.former_hosts.contains_key(&outline.route.key))
         {
@@ -54,6 +55,25 @@ impl Index {
                 outline.rules.iter().map(|rule| &rule.host).filter(|host| !excluded.contains(host.as_str()));
             view.without_class.extend(hosts.filter(|host| had_rules || kept.contains(host)).cloned());
         }
+    }
+
+    /// A controller drops the Ingresses of a deleted class, and gives their requests to the others of their host that have no
+    /// `ingressClassName`. Returns the hosts at which that can happen.
+    fn hosts_with_fallback<'i>(&'i self, lost: &[&'i Outline]) -> BTreeSet<&'i str> {
+        let (mut dropped, mut served) = (BTreeSet::new(), BTreeSet::new());
+        for outline in lost {
+            if let ClassName::Field(class) = &outline.class
+                && self.topology().get(INGRESS_CLASS, class.clone()).is_none()
+            {
+                dropped.extend(outline.rules.iter().map(|rule| rule.host.as_str()));
+            }
+        }
+        for outline in self.rows(INGRESS).map(|(_, row)| row.outline()) {
+            if !matches!(outline.class, ClassName::Field(_)) {
+                served.extend(outline.rules.iter().map(|rule| rule.host.as_str()));
+            }
+        }
+        &dropped & &served
     }
 
     /// Whether a tunnel keeps the rules of such hosts, so that the edit of any Ingress may end that.

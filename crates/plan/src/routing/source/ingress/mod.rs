@@ -16,7 +16,7 @@ use kinds::table::Scope;
 
 pub use self::builder::expose;
 pub(crate) use self::class::select;
-pub(crate) use self::controller::{Comparison, Controller, ControllerPath, HostRule, Outline};
+pub(crate) use self::controller::{ClassName, Comparison, Controller, ControllerPath, HostRule, Outline};
 pub(crate) use self::published::{PublishedClass, mistyped_request};
 use super::interface::StatusForm;
 use super::{RouteSource, annotations, foreign, misspelled};
