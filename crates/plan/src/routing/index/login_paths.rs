@@ -121,7 +121,8 @@ impl Index {
         for (key, paths) in &view.login_paths {
             let login = applications.get(key).filter(|login| login.created.is_some());
             let Some((login, Ok(check))) = login.map(|login| (login, &login.check)) else { continue };
-            let bypass = applications.get(&bypass_of(key)).map(|bypass| bypass.paths_at(&key.name));
+            // A bypass opens the addresses in its spec at any moment, even if they are no longer wanted.
+            let bypass = applications.get(&bypass_of(key)).map(|bypass| bypass.paths_or_coming(&key.name));
             let live = Addresses { login: login.paths_at(&key.name), bypass: bypass.unwrap_or_default() };
             for path in paths.paths.iter().filter(|path| path.is_protected()) {
                 let check = match path.says {

@@ -196,6 +196,13 @@ impl Application {
         self.addresses().filter(|(own, _)| *own == host).map(|(_, path)| path.to_owned()).collect()
     }
 
+    /// Those, and the paths in its spec if kflare has created it.
+    pub(crate) fn paths_or_coming(&self, host: &str) -> Vec<String> {
+        let mut paths = self.paths_at(host);
+        paths.extend(self.created.iter().flat_map(|created| created.addresses.iter().cloned()));
+        paths
+    }
+
     /// Whether it is the bypass that kflare has created for the public paths of a login's host.
     pub(crate) const fn is_bypass_of_login(&self) -> bool {
         self.created.is_some() && self.bypass.is_some()

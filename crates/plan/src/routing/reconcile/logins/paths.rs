@@ -49,10 +49,7 @@ impl<'a> Planner<'a, '_> {
 
     /// The addresses that an application has in its spec or in Cloudflare. Cloudflare would refuse them to another.
     fn taken(&self, key: &Key, host: &str) -> Vec<String> {
-        let derived = self.derived(key);
-        derived
-            .map(|(own, created)| [own.paths_at(host), created.addresses.clone()].concat())
-            .unwrap_or_default()
+        self.derived(key).map(|(own, _)| own.paths_or_coming(host)).unwrap_or_default()
     }
 
     /// The tunnels that may serve a path. The route's own is unknown while it is paused or invalid.
