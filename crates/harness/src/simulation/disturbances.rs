@@ -26,6 +26,8 @@ pub(super) struct Disturbances {
     faulted: OnceCell<Vec<Line>>,
     watch_hits: Vec<Timestamp>,
     jumps: Vec<(Timestamp, SignedDuration)>,
+    /// The start and the end of each time in which no operator ran.
+    stops: Vec<[Timestamp; 2]>,
     latency: Duration,
     /// How long a new object may be missing from Cloudflare's lists.
     lag: Duration,
@@ -38,6 +40,7 @@ impl Disturbances {
             faulted: OnceCell::new(),
             watch_hits: world.kubernetes.faults().watch_hits(),
             jumps: world.jumps.clone(),
+            stops: world.stops.clone(),
             latency: world.options().latency,
             lag: world.cloudflare.switches().lag.list_after_create,
         }
@@ -69,6 +72,11 @@ impl Disturbances {
         let delay = self.latency * TRIPS + self.lag;
         let stale = self.first_recent_fault(write).map(|at| at - STALE_FOR);
         stale.or((!delay.is_zero()).then_some(write)).map(|since| since - delay)
+    }
+
+    /// When the operator stopped, if it did not run at some time and has started since. Otherwise that time.
+    pub(super) fn stopped_since(&self, at: Timestamp) -> Timestamp {
+        self.stops.iter().find(|[stop, start]| (*stop..=*start).contains(&at)).map_or(at, |[stop, _]| *stop)
     }
 
     /// Whether the operator's clock was too wrong at some point between two times to compare it with Cloudflare's.

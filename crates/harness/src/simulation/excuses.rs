@@ -60,6 +60,8 @@ excuses! {
     Disabled: "a disabled resource was Ready while a resource that it refers to was not",
     BlockedAdoption: "an adoption was refused, because it would remove conditions that the spec omits",
     OmittedField: "a field that the spec omits had a value that kflare had not set for this resource",
+    DeletedLogin: "a host had no login between the deletion of its application with the policy delete, and the edit that brought it back",
+    BrokenClass: "an Ingress kept its rules and its finalizer, because it had moved to a published class without a Service",
     // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
@@ -84,11 +86,12 @@ excuses! {
     MissedRevert: "an edit that is undone during a crash stays",
     ReplacedTunnel: "the records of a deleted tunnel stay",
     StandbyPath: "a standby does not notice that the serving cluster lacks one of its paths",
-    BeforeLogin: "a new path that says nothing was open before its host's login existed, by another spelling or in another namespace",
+    BeforeLogin: "a new path that says nothing was open before its host's login existed, by another spelling, in another namespace or in place of an open one",
     NoAddress: "a host got no login, because that would lock a served public path that Access cannot name",
     OtherClass: "an Ingress of another class keeps its finalizer",
     AcmeChallenge: "a request below /.well-known/acme-challenge/ reaches an Ingress that is not published",
     CatchAll: "a request for a published path reaches a wildcard or a rule without a host",
+    ListAfterStart: "a host that had left a list while kflare was stopped kept its rule for the grace period after the start",
     NamedPath: "a request for a published path reaches an Ingress of another namespace or class that has the path too",
     Frozen: "an Ingress behind a controller stays reachable while the account is frozen",
 }

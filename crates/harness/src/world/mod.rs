@@ -55,6 +55,10 @@ pub struct World {
     pub node_clock: Clock,
     /// When that clock was set, and by how much.
     pub(crate) jumps: Vec<(Timestamp, SignedDuration)>,
+    /// The start and the end of each time in which no operator ran.
+    pub(crate) stops: Vec<[Timestamp; 2]>,
+    /// When the last operator was killed, until the next one starts.
+    stopped_at: Option<Timestamp>,
     /// The name of the current cluster.
     pub name: String,
     /// The other clusters on the same Cloudflare.
@@ -146,6 +150,8 @@ impl World {
             cloudflare,
             node_clock: Clock::starting_at(clock.now()),
             jumps: Vec::new(),
+            stops: Vec::new(),
+            stopped_at: None,
             clock,
             name: FIRST_CLUSTER.to_owned(),
             others: Vec::new(),
@@ -191,6 +197,7 @@ impl World {
     /// Starts as many operators as there are to be and do not run.
     pub fn start(&mut self) {
         self.has_fallen = false;
+        self.stops.extend(self.stopped_at.take().map(|stop| [stop, self.clock.now()]));
         while self.replicas.len() < usize::from(self.options.replicas.max(1)) {
             let gate =
                 Gate::with_latency(self.options.latency, self.options.machine ^ u64::from(self.started))
@@ -217,6 +224,7 @@ impl World {
         let Replica { gate, .. } = self.replicas.remove(at);
         gate.close();
         self.past = self.past.plus(gate.writes());
+        self.stopped_at = self.replicas.is_empty().then(|| self.clock.now());
     }
 
     /// The place of the operator that leads, else of the first.

@@ -158,6 +158,31 @@ fn only_the_limits_that_the_manual_names_are_excused() {
 }
 
 #[test]
+fn only_another_namespace_of_the_same_age_may_be_reached_without_its_login() {
+    let exact = public("/app").replace("Prefix", "Exact").replace("advance 2s", "");
+    let is_found = |name| {
+        let login = ingress(name, HOST, "/app", &json!({ LOGIN: "ann@example.com" }));
+        after_writing(&[exact.clone(), login], &[("^/app$", TRAEFIK)]).contains("without the token check")
+    };
+    assert_eq!([is_found("kflare-system/other"), is_found("default/other")], [false, true]);
+}
+
+#[test]
+fn the_rule_of_a_former_list_is_excused_only_just_after_a_start() {
+    let backend = json!({ "service": { "name": "traefik", "port": { "number": 443 } } });
+    let spec = json!({ "ingressClassName": "cloudflare-tunnel", "defaultBackend": backend, "rules": [{ "host": HOST }] });
+    let list = apply("networking.k8s.io/v1", "Ingress", &json!({ "name": "list" }), &spec);
+    let lan = ingress("default/wiki", HOST, "/", &json!({}));
+    let is_found = |pause: &str| {
+        let stop =
+            format!("start\ncrash\n{list}\n{lan}\ndelete ingress/list\nadvance 10m\nstart\ncrash\n{pause}");
+        after_writing(&[stop], &[("^/", TRAEFIK)]).contains("although that is not published")
+    };
+    assert_eq!([is_found("advance 1m"), is_found("advance 5m")], [false, true]);
+    assert_refused(&[Excuse::ListAfterStart]);
+}
+
+#[test]
 fn a_write_that_never_comes_is_found_unless_the_account_is_frozen() {
     let admin = ingress("default/admin", HOST, "/admin", &json!({}));
     let steps = format!("{}\nadvance 5m\ncrash\n{admin}", public("/"));

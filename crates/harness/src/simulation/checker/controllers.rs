@@ -251,6 +251,10 @@ impl<'s> Scene<'s> {
         // The published path that the controller would choose, if it served no other Ingress.
         let mut published = ingresses.clone();
         published.retain(|ingress| IngressPath::all(ingress).any(|path| is_published(&path)));
+        // Of two namespaces that are equally old, kflare may have refused this one.
+        if listing.is_none() && is_published(&reached) && !classes.must_publish(reached.ingress, host) {
+            published.retain(|ingress| namespace(ingress) != namespace(reached.ingress));
+        }
         let meant =
             controller.choose(&self.objects, &published, host, path).filter(|meant| meant.host == host);
         // A list publishes every path of its host.
@@ -276,9 +280,16 @@ impl<'s> Scene<'s> {
             // A host below a listed wildcard gets its own copy of that rule once one of its paths is closed.
             let wildcard = format!("*.{}", text(rule, "/hostname").split_once('.')?.1);
             let by_wildcard = |at| classes_at(self.facts, at).listing(service, &wildcard);
-            let mut times =
-                edits(self.facts, before(self.at, LISTED_FOR), self.at).into_iter().chain([self.at]);
-            times.find_map(|at| listing(at).or_else(|| by_wildcard(at)))
+            let since = |time: Timestamp| {
+                let mut times = edits(self.facts, time, self.at).into_iter().chain([self.at]);
+                times.find_map(|at| listing(at).or_else(|| by_wildcard(at)))
+            };
+            let grace_began = before(self.at, LISTED_FOR);
+            since(grace_began).or_else(|| {
+                let found = since(before(self.facts.disturbances.stopped_since(grace_began), LISTED_FOR));
+                Excuse::ListAfterStart.covers(found.is_some());
+                found
+            })
         })
     }
 

@@ -156,7 +156,8 @@ impl Cluster<'_> {
             let has_permission = is_shared
                 || taker.rank == Rank::Record
                 || taker.namespace() == victim.namespace()
-                || is_offered;
+                || is_offered
+                || self.balancer_shares(change, host, [victim, taker]);
             // The objects of a DNSPublisher share a host, and one's address replaces another's CNAME.
             let has_precedence =
                 taker.rank > victim.rank || taker.rank == Rank::Publisher && victim.rank == Rank::Publisher;
@@ -164,6 +165,18 @@ impl Cluster<'_> {
                 && taker.existed(change, UNHEARD)
                 && has_precedence
                 && has_permission
+        })
+    }
+
+    /// Returns true if a LoadBalancer of the victim's namespace shares the host with the taker's. It holds the host for both.
+    fn balancer_shares(&self, change: &Change, host: &str, [victim, taker]: [&Requester<'_>; 2]) -> bool {
+        let balancers = self.facts.of_kind("LoadBalancer");
+        let mut recent = balancers.flat_map(|life| life.between(before(change.at, UNHEARD), change.at));
+        recent.any(|version| {
+            let mut guests = annotation(&version.object, ALLOWED_NAMESPACES).split(',');
+            version.object["spec"]["name"] == host
+                && version.object["metadata"]["namespace"] == victim.namespace()
+                && guests.any(|guest| guest == "*" || guest == taker.namespace())
         })
     }
 

@@ -95,7 +95,9 @@ impl Excused {
             let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected", "AddressNotVerified"].contains(&reason)
                 // No read shows which other bucket or project has a hostname.
                 || ["R2CustomDomain", "PagesDomain"].contains(&kind) && reason == "HostnameConflict"
-                || kind.starts_with("Tunnel") && reason == "RouteConflict";
+                || kind.starts_with("Tunnel") && reason == "RouteConflict"
+                // The reason is that of the deletion that waits.
+                || is_going(&object) && message.contains("the last edit is not applied");
             // The other settings are still checked for drift, and each check retries the refused one.
             let settings = SettingsModel::of_kind(kind)
                 .filter(|_| ["TerminalError", "AddressNotVerified"].contains(&reason));

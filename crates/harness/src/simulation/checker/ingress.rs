@@ -213,7 +213,7 @@ mod tests {
             unserved(&runner.world).all().concat()
         });
         assert!(found.unwrap().contains("Ingress web is not let go"));
-        assert_refused(&[Excuse::OtherClass]);
+        assert_refused(&[Excuse::OtherClass, Excuse::BrokenClass]);
     }
 
     #[test]

@@ -217,9 +217,17 @@ impl Traffic {
         backends.any(|backend| backend.outcomes(std::iter::empty()).contains(outcome))
     }
 
-    /// The owners of the paths that have no usable application.
+    /// The owners of the paths that have no usable application. A published Gateway may lose its path to a route that has it too.
     pub(super) fn closed(&self) -> impl Iterator<Item = &Value> {
+        let is_of_gateway = |one: &Path| self.ingresses[one.tie.1].0["kind"] == "Gateway";
+        let has_rival = |one: &Path| {
+            let place = (&one.host, &one.path, &one.kind);
+            self.paths
+                .iter()
+                .any(|other| (&other.host, &other.path, &other.kind) == place && other.tie.1 != one.tie.1)
+        };
         let closed = self.paths.iter().filter(|one| one.leads_to.logins.iter().eq([CLOSED]));
+        let closed = closed.filter(|one| !(is_of_gateway(one) && has_rival(one)));
         let owners: BTreeSet<usize> = closed.map(|one| one.tie.1).collect();
         owners.into_iter().map(|owner| &self.ingresses[owner].0)
     }
@@ -355,7 +363,7 @@ impl Path {
     }
 
     /// What a protected path can make of a request that `first` gets. Its login also covers what is below it in any case, and
-    /// its expression competes with the same one of the other kind of route.
+    /// its expression competes with any path of the same text.
     fn outcomes_beside(&self, first: &Self, path: &str) -> BTreeSet<String> {
         let is_below = path.split_at_checked(self.path.len()).is_some_and(|(start, rest)| {
             start.eq_ignore_ascii_case(&self.path) && (rest.is_empty() || rest.starts_with('/'))
@@ -364,12 +372,12 @@ impl Path {
             let backend = Backend { service: first.leads_to.service.clone(), ..self.leads_to.clone() };
             return backend.outcomes(std::iter::empty());
         }
-        let is_rival = self.path == first.path && self.is_pattern() && self.fits(path);
+        let is_rival = self.path == first.path && self.is_expression() && self.fits(path);
         if is_rival { self.leads_to.outcomes(std::iter::empty()) } else { BTreeSet::new() }
     }
 
-    fn is_pattern(&self) -> bool {
-        self.kind == "RegularExpression" || self.kind == "ImplementationSpecific" && self.path.contains('[')
+    fn is_expression(&self) -> bool {
+        self.kind == "RegularExpression" || self.kind == "ImplementationSpecific"
     }
 
     /// Of two equal paths, the one that matches less comes first. An HTTPRoute's expression must match the whole request.

@@ -17,7 +17,7 @@ use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
     NOT_FOUND, RouteState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, recorded_hosts,
 };
-use super::{known_limits, tenants};
+use super::{class_model, known_limits, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 use crate::simulation::problems::Problems;
@@ -100,10 +100,24 @@ fn unreleased(world: &World, facts: &History, traffic: &Traffic) -> Vec<String> 
     };
     let waits = |one: &Value| {
         Excuse::NoToken.covers(is_locked_out || lacks_token(one))
-            || one["kind"] == "Ingress" && known_limits::keeps_finalizer(world, one)
+            || one["kind"] == "Ingress"
+                && (known_limits::keeps_finalizer(world, one) || awaits_its_class(world, one))
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("{} {} is not let go", text(one, "/kind"), key_of(one).1)).collect()
+}
+
+/// An Ingress that moves to a published class keeps its old route until the new one can work.
+fn awaits_its_class(world: &World, ingress: &Value) -> bool {
+    let class = world.kubernetes.get("IngressClass", None, class_model::class_name(ingress));
+    let is_broken = |class: &Value| {
+        let origin = class_model::origin(class);
+        let service =
+            origin.and_then(|(namespace, name)| world.kubernetes.get("Service", Some(namespace), name));
+        class_model::is_annotated(class) && service.is_none()
+    };
+    Excuse::BrokenClass
+        .covers(!is_going(ingress) && class_model::asks(ingress) && class.as_ref().is_some_and(is_broken))
 }
 
 /// The Tunnel that the class names, in worlds whose flags name none.

@@ -31,6 +31,9 @@ use crate::world::World;
 /// After this long, the operator has finished even a create whose answer a crash has lost.
 const AT_REST_AFTER: Duration = Duration::from_secs(10 * 60);
 
+/// The hold-off of a tunnel's rules, in which the operator collects the edits that follow a write.
+const EDITS_COLLECTED_FOR: Duration = Duration::from_secs(1);
+
 /// What came before a [`Moment`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Cause {
@@ -125,7 +128,7 @@ impl PathWatch {
 
 impl Recorder {
     fn record(&mut self, at: Timestamp, cause: Cause) {
-        let paths = Paths::read(&self.kubernetes);
+        let [paths, going] = Paths::read(&self.kubernetes);
         for path in &paths.0 {
             if !self.known.contains(path) {
                 self.known.push(path.clone());
@@ -151,7 +154,7 @@ impl Recorder {
             maybe_kept: last.map(|last| last.maybe_kept.clone()).unwrap_or_default(),
             open_routes: last.map(|last| last.open_routes.clone()).unwrap_or_default(),
         };
-        moment.update_kept();
+        moment.update_kept(&going);
         moment.update_open_routes();
         self.moments.push(moment);
         self.changes = changes;
@@ -160,7 +163,7 @@ impl Recorder {
 
 impl Moment {
     /// Only a time of rest shows that kflare has seen a route, or its end.
-    fn update_kept(&mut self) {
+    fn update_kept(&mut self, going: &Paths) {
         if self.cause == Cause::Rest {
             self.maybe_kept.retain(|former| self.paths.may_keep(former));
             let is_served = |path: &&Path| {
@@ -170,7 +173,13 @@ impl Moment {
             let protected = self.paths.0.iter().filter(|path| path.says == Says::Login && path.has_address());
             self.kept.extend(protected.filter(is_served).cloned());
         }
-        self.kept.retain(|protected| self.paths.must_keep(protected));
+        // A route that is being deleted can still be edited to say that its path is public.
+        let is_given_up = |protected: &Path| {
+            going.0.iter().any(|path| {
+                path.route == protected.route && path.is_at(protected) && path.says == Says::Public
+            })
+        };
+        self.kept.retain(|protected| self.paths.must_keep(protected) && !is_given_up(protected));
         for path in self.paths.0.iter().filter(|path| path.says != Says::Public) {
             if !self.maybe_kept.contains(path) {
                 self.maybe_kept.push(path.clone());
@@ -220,6 +229,17 @@ impl Moment {
     }
 }
 
+/// Whether a request has been open ever since another route, which said nothing either, served it at the same path.
+fn replaces_open_path(earlier: &[Moment], probe: &Probe, path: &Path) -> bool {
+    let mut open = earlier.iter().rev().take_while(|moment| moment.reached(probe).is_some());
+    open.any(|moment| match moment.audience(probe) {
+        Audience::Unsaid(former) => {
+            former.is_at(path) && former.route != path.route && moment.reached(probe) == Some(&former.service)
+        }
+        _ => false,
+    })
+}
+
 /// Reports a protected request that strangers could not send to a Service before this moment.
 fn opened(
     earlier: &[Moment],
@@ -242,13 +262,21 @@ fn opened(
             |time| earlier[earlier.partition_point(|other| other.at < time).saturating_sub(1)..].iter();
         // A deleted route is served for its grace period.
         let is_in_grace = from(since - grace).any(|other| other.had_public_path(probe, moment));
-        if is_in_grace || Excuse::Race.covers(from(since).any(|other| other.forbids(probe, last).is_none())) {
+        // While a new route's edits are collected, the public route that it hides still gets its own requests.
+        let reaches_public = |other: &Moment| {
+            matches!(other.audience(probe), Audience::Everybody(public)
+                if moment.reached(probe) == Some(&public.service) && public.service != path.service)
+        };
+        let is_race = from(since).any(|other| other.forbids(probe, last).is_none())
+            || from(since - EDITS_COLLECTED_FOR).any(reaches_public);
+        if is_in_grace || Excuse::Race.covers(is_race) {
             return None;
         }
         // Until the login exists, only the path itself waits for it, and only in the login's namespace.
         let is_early =
             matches!(moment.audience(probe), Audience::Unsaid(_)) && !last.logins.contains(&probe.host);
-        if Excuse::BeforeLogin.covers(is_early && (path.is_guest || !probe.is_plain())) {
+        let is_exempt = path.is_guest || !probe.is_plain() || replaces_open_path(earlier, probe, path);
+        if Excuse::BeforeLogin.covers(is_early && is_exempt) {
             return None;
         }
         let cause = if let Cause::Write(write) = &moment.cause { write } else { "a write" };

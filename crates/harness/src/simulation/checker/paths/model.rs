@@ -143,9 +143,11 @@ impl Path {
 }
 
 impl Paths {
-    pub(super) fn read(kubernetes: &ApiServer) -> Self {
+    /// Returns the paths of the routes that stay, and of those that are being deleted.
+    pub(super) fn read(kubernetes: &ApiServer) -> [Self; 2] {
         let routes = ["Ingress", "HTTPRoute"].map(|kind| kubernetes.list(kind)).concat();
-        Self(routes.iter().filter(|route| !is_going(route)).flat_map(Path::all_of).collect())
+        let (going, staying): (Vec<_>, Vec<_>) = routes.iter().partition(|route| is_going(route));
+        [staying, going].map(|routes| Self(routes.into_iter().flat_map(Path::all_of).collect()))
     }
 
     /// The paths of the routes that name exactly this host.

@@ -156,3 +156,12 @@ fn a_new_path_that_does_not_wait_for_the_login_is_found() {
     assert!(problems.contains("lets strangers into web.example.com/api "), "{problems}");
     assert_refused(&[Excuse::BeforeLogin]);
 }
+
+#[test]
+fn a_deleted_route_gives_its_login_up_only_by_saying_public() {
+    let is_found = |edit: String| {
+        let fault = format!("delete ingress/admin\n{edit}\nadvance 1m\n{}", refusing("^/none"));
+        !found(&blog(), &fault).safety.is_empty()
+    };
+    assert_eq!([is_found(public("admin", "/admin")), is_found(silent("admin", "/admin"))], [false, true]);
+}

@@ -2,13 +2,14 @@
 
 use kinds::cloudflared::PathExpression;
 use kinds::names::gateway::{ORIGIN_SERVICE, PUBLISH_THROUGH};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::super::access_model::{self, includes, or_else};
 use super::super::gateway_model::refers_to;
 use crate::edge::Route;
 use crate::simulation::object::{annotation, items, key, text};
 use crate::world::World;
+use crate::world::gateway::{OTHER_CONTROLLER, verdict};
 
 /// What a published Gateway has for a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,4 +65,29 @@ fn matches(rule: &Value, path: &str) -> bool {
             _ => format!("{path}/").starts_with(&format!("{}/", own.trim_end_matches('/'))),
         }
     })
+}
+
+/// Plays the controller of another Gateway, which judges a route again when either is `edited`. It accepts the route, as a plan
+/// assumes.
+pub(super) fn accept_routes(world: &World, edited: &Value) {
+    let is_edited = |object: &Value| object["kind"] == edited["kind"] && key(object) == key(edited);
+    for gateway in world.kubernetes.list("Gateway") {
+        let class = world.kubernetes.get("GatewayClass", None, text(&gateway, "/spec/gatewayClassName"));
+        if class.is_none_or(|class| class["spec"]["controllerName"] != OTHER_CONTROLLER) {
+            continue;
+        }
+        for route in world.kubernetes.list("HTTPRoute") {
+            if !refers_to(&route, &gateway) || !(is_edited(&route) || is_edited(&gateway)) {
+                continue;
+            }
+            let ((namespace, name), (home, parent)) = (key(&route), key(&gateway));
+            let accepted = verdict(&json!({ "name": parent, "namespace": home }), true, "");
+            let mut parents = items(&route, "/status/parents").to_vec();
+            parents.retain(|entry| entry["controllerName"] != OTHER_CONTROLLER);
+            parents.extend_from_slice(items(&accepted, "/parents"));
+            let status = json!({ "status": { "parents": parents } });
+            // The route was just listed, and no time has passed since.
+            let _ = world.kubernetes.patch_status("HTTPRoute", Some(&namespace), &name, status);
+        }
+    }
 }

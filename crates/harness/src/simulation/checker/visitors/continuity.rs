@@ -8,8 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use kinds::names::DELETION_POLICY;
+use kinds::names::routing::APPLICATION_KIND;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::ApiServer;
+use serde_json::Value;
 use tokio::time::Instant;
 
 use super::HOSTS_MAX;
@@ -20,6 +23,8 @@ use crate::edge::{EdgeRequest, End, Entry, Route};
 use crate::scenario::{Command, Failure, Runner};
 use crate::simulation::checker::{controllers, login_model};
 use crate::simulation::excuses::Excuse;
+use crate::simulation::history::named_ids;
+use crate::simulation::object::{annotation, is_going, key};
 use crate::simulation::problems::Problems;
 use crate::world::World;
 
@@ -70,6 +75,7 @@ struct Sample {
 }
 
 /// The time between two states of rest.
+#[derive(Default)]
 struct Period {
     /// The paths that were served at its start, and that the manifests have asked for ever since.
     before: BTreeMap<Address, Answer>,
@@ -82,6 +88,10 @@ struct Period {
     public_before: BTreeSet<Address>,
     /// Those that became so in one of its states, with the time. From then on they need no login, even if the next edit brings it back.
     opened: BTreeMap<Address, Instant>,
+    /// The AccessApplications that had the deletion policy `delete` at its start.
+    unguarded: Vec<Value>,
+    /// The paths whose application was one of those, and had no manifest in one of its states.
+    deleted_logins: BTreeSet<Address>,
 }
 
 /// Runs the steps of a scenario, and returns the interruptions that its edits have caused.
@@ -104,6 +114,7 @@ pub(in crate::simulation) async fn run_observed(
                 for address in &called_public(&runner.world) - &period.public_before {
                     period.opened.entry(address).or_insert_with(Instant::now);
                 }
+                period.note_deleted_logins(&runner.world);
             }
             period.before.retain(|address, answer| {
                 let had_rule = answer.backend.as_ref().is_ok_and(|backend| backend.contains("://"));
@@ -220,8 +231,30 @@ impl Period {
         })));
         let has_login = before.values().any(|answer| answer.has_login);
         let public_before = if has_login { called_public(world) } else { BTreeSet::new() };
-        let (unusable_logins, opened) = Default::default();
-        Some(Self { before, samples, has_several_states: false, unusable_logins, public_before, opened })
+        let mut unguarded = world.kubernetes.list(APPLICATION_KIND);
+        unguarded.retain(|application| annotation(application, DELETION_POLICY) == "delete");
+        Some(Self { before, samples, public_before, unguarded, ..Self::default() })
+    }
+
+    fn note_deleted_logins(&mut self, world: &World) {
+        if self.unguarded.is_empty() {
+            return;
+        }
+        let present = world.kubernetes.list(APPLICATION_KIND);
+        for former in &self.unguarded {
+            let is_same = |other: &Value| {
+                key(other) == key(former) || other["spec"]["domain"] == former["spec"]["domain"]
+            };
+            if present.iter().any(|other| !is_going(other) && is_same(other)) {
+                continue;
+            }
+            let ids = named_ids(APPLICATION_KIND, former);
+            for (address, answer) in &self.before {
+                if answer.application.as_deref().is_some_and(|id| ids.contains(&id)) {
+                    self.deleted_logins.insert(address.clone());
+                }
+            }
+        }
     }
 
     fn judge(self, world: &World, line: usize, expects: Expects) -> Problems {
@@ -255,8 +288,11 @@ impl Period {
                     Vec::from_iter(wrong.map(|sample| (sample.write.as_str(), &sample.answers[address])));
                 // A gap that no write ends has no known length.
                 let length = run.last().filter(|last| !is_wrong(last)).map(|last| last.at - run[0].at);
+                let has_moved = before.application != after.application || self.opened.contains_key(address);
+                let is_only_open = gap.iter().all(|(_, answer)| !is_lost(answer));
                 if gap.is_empty()
-                    || is_excused(&gap, length, [before, &after])
+                    || is_excused(&gap, length, has_moved, [before, &after])
+                    || Excuse::DeletedLogin.covers(self.deleted_logins.contains(address) && is_only_open)
                     || Excuse::UnusableLogin
                         .covers(self.unusable_logins.contains(host) && is_briefly_closed(&gap))
                 {
@@ -276,15 +312,20 @@ impl Period {
     }
 }
 
-/// Whether Cloudflare makes a gap unavoidable. It is given as the writes after which it is there.
-fn is_excused(gap: &[(&str, &Answer)], length: Option<Duration>, [before, after]: [&Answer; 2]) -> bool {
+/// Whether Cloudflare makes a gap unavoidable. It is given as the writes after which it is there. `has_moved` says
+/// that the path's application has changed, if only for a while.
+fn is_excused(
+    gap: &[(&str, &Answer)],
+    length: Option<Duration>,
+    has_moved: bool,
+    [before, after]: [&Answer; 2],
+) -> bool {
     let is_one_call = |method: &str, route: &str| {
         let own_calls = gap.iter().filter(|(write, _)| write.contains(route));
         let (first, _) = gap[0];
         let is_short = length.is_some_and(|length| length < NEXT_CALL_WITHIN);
         is_short && first.starts_with(method) && first.contains(route) && own_calls.count() == 1
     };
-    let has_moved = before.application != after.application;
     Excuse::TokenCheck.covers(has_moved && is_briefly_closed(gap))
         || Excuse::AddressMove.covers(has_moved && is_one_call("PUT", "/access/apps"))
         || Excuse::CustomDomain.covers(before.is_product != after.is_product && is_one_call("DELETE", ""))

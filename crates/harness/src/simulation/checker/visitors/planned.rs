@@ -15,7 +15,7 @@ use super::super::access_model::{includes, or_else};
 use super::super::class_model::has_controller;
 use super::CONNECTIONS;
 use super::addresses::OpenAddresses;
-use super::behind_gateway::services;
+use super::behind_gateway::{accept_routes, services};
 use super::host::{Backend, Host, UNNAMED_PATH, samples};
 use super::probe::{Answer, Gets, Probe};
 use super::requests::hosts;
@@ -94,6 +94,9 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
         (_, Err(_)) => return Vec::new(),
         (Err(error), Ok(())) => return vec![format!("fails: {error:#}")],
         (Ok(_), Ok(())) => {}
+    }
+    if !edit.is_deletion {
+        accept_routes(world, &edit.manifest);
     }
     world.advance(APPLIED_WITHIN).await;
     let is_refused_login = is_refused_login(world, &edit.manifest);

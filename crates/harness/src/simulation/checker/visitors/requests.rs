@@ -172,8 +172,12 @@ impl Reader<'_> {
         };
         let parents =
             Vec::from_iter(kubernetes.list("Gateway").into_iter().filter(|parent| refers_to(object, parent)));
+        let own =
+            Vec::from_iter(parents.iter().filter(|parent| is_own(text(parent, "/spec/gatewayClassName"))));
+        let is_refused =
+            !own.is_empty() && own.iter().all(|parent| access_model::hosts(object, parent).is_empty());
         // The Gateway that is missing may be meant to be kflare's.
-        if parents.len() < items(object, "/spec/parentRefs").len() {
+        if is_refused || parents.len() < items(object, "/spec/parentRefs").len() {
             for name in items(object, "/spec/hostnames").iter().filter_map(Value::as_str) {
                 self.add_whole(name, object, false, false);
             }

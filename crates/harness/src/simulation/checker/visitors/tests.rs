@@ -378,6 +378,7 @@ fn only_the_calls_of_a_move_between_applications_are_excused() {
     let late = |count| format!("{unguarded}\n{gives}\nadvance 2s\n{}\n{takes}", edits(count));
     let found = interruptions(&late(1));
     assert!(found.contains("has no login after PUT"), "{found}");
+    assert_eq!(interruptions(&format!("{unguarded}\ndelete accessapplication/web\nadvance 5s\n{takes}")), "");
     // A route that has said so all along opens nothing between two edits.
     let found = interruptions(&format!("annotate ingress/web kflare.dev/public=true\n{}", late(1)));
     assert!(found.contains("has no login after PUT"), "{found}");
@@ -387,7 +388,7 @@ fn only_the_calls_of_a_move_between_applications_are_excused() {
     assert_eq!(interruptions(&format!("{checked}\nadvance 2m\n{gives}\n{takes}\n{renamed}")), "");
     let found = interruptions(&format!("{checked}\n{}\n{renamed}", late(7)));
     assert!(found.contains("ends as 403 token-refused"), "{found}");
-    assert_refused(&[Excuse::AddressMove, Excuse::TokenCheck]);
+    assert_refused(&[Excuse::AddressMove, Excuse::TokenCheck, Excuse::DeletedLogin]);
 }
 
 #[test]
