@@ -33,7 +33,7 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let live = member.live.seen().unwrap_or(&Value::Null);
     let mut diffs = differences(member.kind, &member.object, desired, live, &context.parents);
     stored_form::tolerate(member, &mut diffs);
-    let (mut open, mut failures) = (Vec::new(), Vec::new());
+    let (mut open, mut failures) = (Vec::<(&Endpoint, &FieldDiff)>::new(), Vec::new());
     for (endpoint, fields) in member.kind.named_settings(&member.object.spec) {
         let names = Vec::from_iter(fields.iter().map(|field| field.name));
         match member.detail(endpoint.path) {
@@ -44,6 +44,12 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
                         Ok(()) => open.push((endpoint, diff)),
                         Err(hold) => failures.push((diff.field, hold)),
                     }
+                }
+                // A write without an answer may have taken effect, and the next one would send the old value again.
+                let is_unsure =
+                    failures.iter().any(|(field, hold)| names.contains(field) && is_temporary(hold));
+                if is_unsure && is_put(endpoint) {
+                    open.retain(|(other, _)| other.path != endpoint.path);
                 }
             }
             Observed::Failed(fault) => {
@@ -136,7 +142,7 @@ fn write(task: &ApplyTask<'_>, live: &Value, group: &[(&Endpoint, &FieldDiff)]) 
     let wanted = wanted.pointer(endpoint.wire)?;
     // Cloudflare may replace an object whole, so the members that the spec does not name are repeated.
     let mut value = overlaid(live.pointer(endpoint.wire)?, wanted);
-    let is_put = !endpoint.read_only.is_empty();
+    let is_put = is_put(endpoint);
     if let Some(members) = value.as_object_mut().filter(|_| endpoint.at.is_empty()) {
         members.retain(|name, _| {
             wanted.get(name).is_some() || is_put && !endpoint.read_only.contains(&name.as_str())
@@ -154,6 +160,11 @@ fn write(task: &ApplyTask<'_>, live: &Value, group: &[(&Endpoint, &FieldDiff)]) 
     };
     let write = Write::Update(context.parent.to_owned(), body);
     Some(Planned { write, call, batchable: false, why, proof: proof_of(member, context.parent) })
+}
+
+/// Whether each write to an endpoint repeats all its settings.
+const fn is_put(endpoint: &Endpoint) -> bool {
+    !endpoint.read_only.is_empty()
 }
 
 fn is_temporary(hold: &Hold) -> bool {
