@@ -50,7 +50,10 @@ impl Index {
         for outline in
             lost.iter().filter(|outline| !self.memory.former_hosts.contains_key(&outline.route.key))
         {
-            let had_rules = may_have_any || with_rules.contains(&outline.route.key);
+            // If a published class has its controller, it has more likely moved from there to a class of the LAN.
+            let has_moved =
+                || PublishedClass::all(self.topology()).any(|class| class.may_serve(&outline.class));
+            let had_rules = may_have_any && !has_moved() || with_rules.contains(&outline.route.key);
             let hosts =
                 outline.rules.iter().map(|rule| &rule.host).filter(|host| !excluded.contains(host.as_str()));
             view.without_class.extend(hosts.filter(|host| had_rules || kept.contains(host)).cloned());
