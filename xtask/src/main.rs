@@ -25,7 +25,7 @@ use self::product::Build;
 struct Arguments {
     #[command(subcommand)]
     chore: Chore,
-    /// Build kflare with the release profile; `bench` defaults to the shipped build
+    /// Optimise kflare for speed, with the profile `fast`; `bench` defaults to the shipped build
     #[arg(long, global = true)]
     release: bool,
     /// Build kflare with the dev profile; the default for everything but `bench`
@@ -37,7 +37,7 @@ impl Arguments {
     /// The benchmark's targets for time, memory and size are those of the shipped binary, so it differs, as `cargo bench` does.
     fn build(&self) -> Build {
         match self.chore {
-            _ if self.release => Build::Release,
+            _ if self.release => Build::Fast,
             Chore::Bench(_) if !self.debug => Build::Shipped,
             _ => Build::Debug,
         }
@@ -131,7 +131,7 @@ mod tests {
         }
         assert_eq!(build("xtask bench"), Build::Shipped);
         for line in ["xtask --release sim --seeds 2", "xtask sim --release --seeds 2"] {
-            assert_eq!(build(line), Build::Release, "{line}");
+            assert_eq!(build(line), Build::Fast, "{line}");
         }
     }
 }

@@ -12,7 +12,7 @@ pub(crate) enum Build {
     /// As in the image and the archives.
     Shipped,
     /// Optimised for speed.
-    Release,
+    Fast,
     /// What `cargo test` has built already.
     Debug,
 }
@@ -24,7 +24,7 @@ impl Build {
                 &["--profile=dist", "--", "-C", "target-feature=+crt-static"]
             }
             Self::Shipped => &["--profile=dist"],
-            Self::Release => &["--release"],
+            Self::Fast => &["--profile=fast"],
             Self::Debug => &["--profile=test"],
         }
     }
@@ -32,7 +32,7 @@ impl Build {
     fn folder(self) -> &'static str {
         match self {
             Self::Shipped => "dist",
-            Self::Release => "release",
+            Self::Fast => "fast",
             Self::Debug => "debug",
         }
     }
