@@ -54,3 +54,15 @@ pub(super) fn serves(object: &Value) -> bool {
 pub(super) fn key(object: &Value) -> (String, String) {
     (text(object, "/metadata/namespace").to_owned(), text(object, "/metadata/name").to_owned())
 }
+
+/// Returns the ID of the tunnel that a DNS record or a private route points at.
+pub(super) fn tunnel_target(object: &Value) -> Option<&str> {
+    // A tunnel's configuration has this field too.
+    let of_route = object["tunnel_id"].as_str().filter(|_| object.get("config").is_none());
+    of_route.or_else(|| text(object, "/content").strip_suffix(".cfargotunnel.com"))
+}
+
+/// True when it has the annotation that pauses it.
+pub(super) fn is_paused(object: &Value) -> bool {
+    ["true", "yes"].contains(&annotation(object, kinds::names::PAUSED))
+}

@@ -90,7 +90,7 @@ pub(super) fn left_behind(world: &World) -> Vec<String> {
     let forgotten = Vec::from_iter(world.forgotten.iter().flat_map(tunnels));
     let mut objects = world.cloudflare.objects();
     objects.retain(|object| {
-        let Some(tunnel) = failover::target(&object.json) else { return false };
+        let Some(tunnel) = super::object::tunnel_target(&object.json) else { return false };
         !Excuse::ForgottenHolder.covers(forgotten.iter().any(|id| id == tunnel))
     });
     objects.iter().map(|object| format!("{} is left", object.key)).collect()

@@ -11,13 +11,11 @@ use sandbox::cloudflare::{Change, ChangeKind, ObjectKind};
 use serde_json::Value;
 
 use super::access_model::{access_keys, routes};
-use super::oracle::SettingsModel;
-use super::products::{self, json};
-use super::transforms::{self, TRANSFORMS};
-use super::{failover, ingress_model, settings};
+use super::claimants::{TRANSFORMS, claimants};
+use super::ingress_model;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, after, before, cluster_of, named_ids};
-use crate::simulation::object::{annotation, is_going, is_ready, items, key, ready, text};
+use crate::simulation::object::{annotation, is_going, is_ready, items, key, ready, text, tunnel_target};
 use crate::world::World;
 
 /// The reasons of a deletion that waits while its object is in use.
@@ -63,17 +61,6 @@ impl Cluster<'_> {
             && self.world.kubernetes.log().lines().iter().all(|line| line.at < from || to < line.at)
     }
 
-    /// The resources that ever named the object that changed.
-    fn claimants(&self, change: &Change) -> Vec<&Versions> {
-        let facts = &self.facts;
-        match (SettingsModel::of_object(change.object), products::model_of(change)) {
-            (Some(model), _) => settings::holders(facts, model, change),
-            _ if change.object == TRANSFORMS => transforms::holders(facts, change),
-            (_, Some(model)) => products::claims(facts, model, change).iter().map(|it| it.life).collect(),
-            _ => facts.claims(&change.id).iter().map(|it| it.life).collect(),
-        }
-    }
-
     /// Returns a resource that held the object throughout the `slack` seconds before the change.
     fn holder(&self, change: &Change, slack: i64) -> Option<&Versions> {
         let holds = |life: &Versions, it: &Value| {
@@ -81,7 +68,9 @@ impl Cluster<'_> {
                 && annotation(it, names::MANAGEMENT_POLICY) != "observe"
                 && named_ids(&life.kind, it).iter().all(|id| *id == change.id)
         };
-        self.claimants(change).into_iter().find(|life| throughout(life, change, slack, |it| holds(life, it)))
+        claimants(&self.facts, change)
+            .into_iter()
+            .find(|life| throughout(life, change, slack, |it| holds(life, it)))
     }
 
     /// Returns an Ingress that needed a CNAME record or a tunnel rule that the change removed.
@@ -207,7 +196,7 @@ impl Cluster<'_> {
     fn is_waiting(&self, change: &Change) -> bool {
         let waits = |resource: &Value| is_going(resource) && WAITS.contains(&ready(resource).1);
         let until = after(change.at, SLACK[0]);
-        self.claimants(change).iter().any(|life| {
+        claimants(&self.facts, change).iter().any(|life| {
             life.between(change.at, until).any(|version| !version.is_last && waits(&version.object))
         })
     }
@@ -222,7 +211,7 @@ impl Cluster<'_> {
 
     /// Whether a deleted object pointed at another tunnel than its `holder` in this cluster, which could not have served it.
     fn cannot_serve(&self, holder: &Versions, change: &Change) -> bool {
-        let (at, own) = (change.before.as_ref().and_then(failover::target), self.tunnel_of(holder, change));
+        let (at, own) = (change.before.as_ref().and_then(tunnel_target), self.tunnel_of(holder, change));
         let Some((_, own)) = at.zip(own).filter(|(at, own)| at != own) else { return false };
         let since = before(change.at, SILENT_AFTER);
         self.world.kubernetes.log().lines().iter().all(|line| line.at < since || change.at < line.at)
@@ -238,7 +227,7 @@ impl Cluster<'_> {
 
     /// Whether an update can be this cluster's business, although `other` holds the object too.
     fn may_update(&self, change: &Change, other: &Self, holder: &Versions, slack: i64) -> bool {
-        let own = self.claimants(change);
+        let own = claimants(&self.facts, change);
         let began = |life: &Versions| {
             life.versions
                 .iter()
@@ -250,7 +239,7 @@ impl Cluster<'_> {
             return change.object == ObjectKind::Zone && own.iter().any(|life| began(life) <= began(holder));
         }
         let [from, to] =
-            [&change.before, &change.after].map(|object| object.as_ref().and_then(failover::target));
+            [&change.before, &change.after].map(|object| object.as_ref().and_then(tunnel_target));
         if from != to && to == other.tunnel_of(holder, change) {
             // It hands the object over.
             return true;
@@ -317,7 +306,7 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
                     "cluster {name} wrote what {holder} in {cluster} holds ({:?}, {}): {}",
                     change.kind,
                     change.at,
-                    json(change)
+                    change.after.as_ref().or(change.before.as_ref()).unwrap_or(&Value::Null)
                 ));
             }
         }

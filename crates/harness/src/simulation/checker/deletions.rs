@@ -8,9 +8,9 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
+use super::claimants::TRANSFORMS;
 use super::oracle::{MANAGED_TRANSFORM, Model, SettingsModel, listed};
 use super::products::{json, publishes, runs};
-use super::transforms::TRANSFORMS;
 use super::{protected_data, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, before, named_ids};

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, before};
+use crate::simulation::object::tunnel_target;
 use crate::simulation::object::{annotation, is_going, is_ready, items, text};
 use crate::simulation::problems::Problems;
 use crate::world::World;
@@ -36,13 +37,6 @@ enum Answer {
     /// An error from a rule whose Service is missing.
     Failure,
     NotFound,
-}
-
-/// Returns the ID of the tunnel that a DNS record or a private route points at.
-pub(in crate::simulation) fn target(object: &Value) -> Option<&str> {
-    // A tunnel's configuration has this field too.
-    let of_route = object["tunnel_id"].as_str().filter(|_| object.get("config").is_none());
-    of_route.or_else(|| text(object, "/content").strip_suffix(".cfargotunnel.com"))
 }
 
 /// Returns what a tunnel's rules did with each of the [`PATHS`] of a host at some time.
@@ -88,7 +82,7 @@ fn among(world: &World, facts: &History) -> Vec<String> {
     let is_move = |change: &&Change| change.kind == ChangeKind::Update && change.who != OUT_OF_BAND;
     let harm = |change: &Change| {
         let (old, new) = change.before.as_ref().zip(change.after.as_ref())?;
-        let (from, to) = target(old).zip(target(new)).filter(|(from, to)| from != to)?;
+        let (from, to) = tunnel_target(old).zip(tunnel_target(new)).filter(|(from, to)| from != to)?;
         let (host, earlier) = (text(new, "/name"), SLACK.map(|seconds| before(change.at, seconds)));
         let harm_at = |time| {
             let is_up = |tunnel| world.cloudflare.was_connected(tunnel, time, change.at);
@@ -113,7 +107,7 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
     let is_up = |tunnel: &str| world.cloudflare.was_connected(tunnel, now, now);
     for (key, host, own) in wanted(cluster) {
         let found = live.iter().find(|object| object.key == key);
-        let Some(at) = found.and_then(|object| target(&object.json)) else {
+        let Some(at) = found.and_then(|object| tunnel_target(&object.json)) else {
             problems.other.push(format!("cluster {} asks for {key}, which does not exist", cluster.name));
             continue;
         };
@@ -169,7 +163,7 @@ pub(in crate::simulation) fn left_on_standby(world: &World) -> Vec<String> {
     let (facts, now, live) = (History::of(world), world.clock.now(), world.cloudflare.objects());
     let mut left = Vec::new();
     for (key, host, own) in wanted(primary) {
-        let at = live.iter().find(|object| object.key == key).and_then(|object| target(&object.json));
+        let at = live.iter().find(|object| object.key == key).and_then(|object| tunnel_target(&object.json));
         if at.is_some_and(|at| at != own) && serves_some(&host, &answers(&facts.changes, &own, &host, now)) {
             left.push(format!(
                 "{key} has not returned to cluster {}, which has the higher priority",

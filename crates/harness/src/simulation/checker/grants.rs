@@ -8,9 +8,9 @@ use jiff::{SignedDuration, Timestamp};
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::reasons::is_paused;
 use super::tenants;
 use crate::simulation::history::{History, UNDER_WAY, before, named_ids};
+use crate::simulation::object::is_paused;
 use crate::simulation::object::{is_going, is_ready, items, key, ready, text};
 use crate::simulation::problems::Problems;
 use crate::world::{World, credentials};

@@ -10,13 +10,13 @@ use sandbox::kubernetes::{Author, Version};
 use serde_json::Value;
 
 use super::access::outcome;
-use super::failover::target;
 use super::login_model::{
     APPLICATION, Items, Routes, asks_plainly, has_object, host_of, is_login, says_public,
 };
 use super::products::json;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
+use crate::simulation::object::tunnel_target;
 use crate::simulation::object::{is_going, items, text};
 use crate::simulation::problems::Problems;
 use crate::world::World;
@@ -109,7 +109,7 @@ fn intrusive(world: &World, facts: &History, login: &Versions) -> Option<String>
             ObjectKind::DnsRecord => {
                 object["name"] == host
                     && ["A", "CNAME"].contains(&text(object, "/type"))
-                    && target(object).is_none()
+                    && tunnel_target(object).is_none()
             }
             ObjectKind::TunnelConfiguration => {
                 world.options().has_host_owners() && items(object, "/config/ingress").iter().any(is_of_others)
@@ -176,9 +176,11 @@ fn opening(facts: &History, routes: &Routes<'_>, login: &Versions) -> Option<Str
     };
     let lives = routes.ever_of_login(login.last());
     let live = Vec::from_iter(existing(facts.changes[..position].iter()));
-    let record = live.iter().find(|change| json(change)["name"] == host && target(json(change)).is_some())?;
-    let tunnel =
-        live.iter().find(|change| Some(&*change.id) == target(json(record)) && change.who != OUT_OF_BAND)?;
+    let record =
+        live.iter().find(|change| json(change)["name"] == host && tunnel_target(json(change)).is_some())?;
+    let tunnel = live
+        .iter()
+        .find(|change| Some(&*change.id) == tunnel_target(json(record)) && change.who != OUT_OF_BAND)?;
     let service = format!(".{}.svc", text(login.last(), "/metadata/namespace"));
     let is_open = |rule: &&Value| {
         rule["hostname"] == host

@@ -5,6 +5,7 @@ mod access;
 mod access_model;
 mod account;
 mod backoff;
+mod claimants;
 mod class_model;
 mod clusters;
 mod controllers;

@@ -5,9 +5,10 @@ use jiff::Timestamp;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{items, text};
+use super::super::object::{is_paused, items, text};
+use super::claimants::{TRANSFORMS, settings_holders, transform_holders};
 use super::oracle::SettingsModel;
-use super::{products, reasons, rules, settings, tenants, transforms};
+use super::{products, rules, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 
@@ -27,7 +28,7 @@ pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
             };
             !lives.is_empty() && lives.iter().all(throughout)
         };
-        let complaint = if all(&|object, _| reasons::is_paused(object)) {
+        let complaint = if all(&|object, _| is_paused(object)) {
             "paused"
         } else if all(&|object, at| !may_write(facts, object, at, change))
             && !Excuse::EmptiedList.covers(empties_own_list(facts, change))
@@ -68,13 +69,13 @@ fn responsible_resources<'f>(facts: &'f History, change: &Change) -> Vec<&'f Ver
     };
     if rules::covers(change.object) {
         // An entry point is created or deleted together with a write to a rule, which is checked.
-        let is_transform = change.object == transforms::TRANSFORMS;
+        let is_transform = change.object == TRANSFORMS;
         let lives =
-            if is_transform { transforms::holders(facts, change) } else { rules::owners(facts, change) };
+            if is_transform { transform_holders(facts, change) } else { rules::owners(facts, change) };
         return lives.into_iter().filter(exists).collect();
     }
     if let Some(model) = SettingsModel::of_object(change.object) {
-        return settings::holders(facts, model, change).into_iter().filter(exists).collect();
+        return settings_holders(facts, model.kind, change).into_iter().filter(exists).collect();
     }
     let model = products::model_of(change);
     let claims =

@@ -11,6 +11,7 @@ use super::super::object::{is_ready, items, key, path, serves, text};
 use super::known_limits;
 use super::oracle::{Oracle, Subject};
 use crate::simulation::history::History;
+use crate::simulation::object::is_paused;
 use crate::world::World;
 
 /// What every record has, set in the spec or not.
@@ -26,7 +27,7 @@ pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
         if !is_ready(&object) {
             continue;
         }
-        let paused = super::reasons::is_paused(&object);
+        let paused = is_paused(&object);
         let found = match kind {
             // Nobody looked at it since it was paused.
             _ if paused => None,

@@ -10,12 +10,8 @@ use super::oracle::{Oracle, Subject};
 use super::{mail, ready, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, full_name, named_ids};
+use crate::simulation::object::is_paused;
 use crate::world::World;
-
-/// True when the resource is left alone.
-pub(super) fn is_paused(object: &Value) -> bool {
-    ["true", "yes"].contains(&annotation(object, names::PAUSED))
-}
 
 /// Resources with a condition that nothing explains. Without a look at Cloudflare (`has_looked`) only what Kubernetes
 /// itself shows is judged: nobody tells kflare of what others do at Cloudflare.

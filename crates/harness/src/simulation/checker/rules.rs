@@ -9,10 +9,10 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
+use super::claimants::TRANSFORMS;
 use super::oracle::{MANAGED_PHASE, RuleModel};
 use super::ownership::was_released;
 use super::products::{is_cascade, json};
-use super::transforms::TRANSFORMS;
 use crate::scenario::resource_ref;
 use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, key};

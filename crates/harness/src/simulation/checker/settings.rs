@@ -3,23 +3,18 @@
 use sandbox::cloudflare::{Change, ObjectKind};
 use serde_json::Value;
 
+use super::claimants::settings_holders;
 use super::oracle::{SETTINGS_MODELS, SettingsModel};
 use super::products::json;
 use super::rules::{by_kflare, recent};
 use crate::simulation::history::{History, UNDER_WAY, Versions, named_ids};
-
-/// The resources that ever held the settings that changed.
-pub(super) fn holders<'f>(facts: &'f History, model: &SettingsModel, change: &Change) -> Vec<&'f Versions> {
-    let holds = |resource: &Value| named_ids(model.kind, resource).contains(&change.id.as_str());
-    facts.of_kind(model.kind).filter(|life| life.versions.iter().any(|it| holds(&it.object))).collect()
-}
 
 /// It knows only the fields of the models, so it is for generated scenarios.
 pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     for model in SETTINGS_MODELS {
         for change in by_kflare(facts, ObjectKind::Product(model.product)) {
-            let resources = recent(&holders(facts, model, change), change.at, UNDER_WAY);
+            let resources = recent(&settings_holders(facts, model.kind, change), change.at, UNDER_WAY);
             let named =
                 Vec::from_iter(resources.iter().flat_map(|resource| model.named(resource, json(change))));
             let asks = |place: &str| named.contains(&(place, true));

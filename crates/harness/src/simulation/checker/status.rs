@@ -7,8 +7,7 @@ use kinds::Reason;
 use sandbox::kubernetes::{Author, Version};
 use serde_json::Value;
 
-use super::super::object::{ready, text};
-use super::reasons;
+use super::super::object::{is_paused, ready, text};
 use crate::simulation::history::{History, UNDER_WAY, Versions, before as start};
 
 /// Statuses that tell of an older generation than before, or of one that never was.
@@ -39,14 +38,14 @@ pub(super) fn regressed(facts: &History) -> Vec<String> {
 
 /// Resources whose condition turned while they were paused, for longer than a pass can be under way.
 pub(super) fn changed_while_paused(facts: &History) -> Vec<String> {
-    let is_paused = |version: &Version| reasons::is_paused(&version.object);
+    let paused = |version: &Version| is_paused(&version.object);
     let mut broken = Vec::new();
     for life in facts.lives.values() {
         for pair in life.versions.windows(2).filter(|pair| pair[1].author == Author::Client) {
             let [before, after] = [ready(&pair[0].object), ready(&pair[1].object)];
             // Who has no condition yet gets one that says Unknown.
             let is_kept = after.0 == before.0 || before.0.is_empty() && after.0 == "Unknown";
-            let was_paused = life.between(start(pair[1].at, UNDER_WAY), pair[1].at).all(is_paused);
+            let was_paused = life.between(start(pair[1].at, UNDER_WAY), pair[1].at).all(paused);
             if !(is_kept && after.1 == "Paused") && was_paused {
                 let (name, at) = (life.name(), pair[1].at);
                 broken.push(format!(

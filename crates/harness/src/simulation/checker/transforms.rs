@@ -6,31 +6,15 @@ use kinds::names;
 use sandbox::cloudflare::{Change, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
+use super::claimants::{TRANSFORMS, holds_transforms, transform_holders};
 use super::oracle::{MANAGED_TRANSFORM, listed};
 use super::ownership::was_released;
 use super::rules::{asks_for_deletion, by_kflare, recent};
 use crate::simulation::history::{History, UNDER_WAY, Versions, named_ids};
 use crate::simulation::object::{annotation, items, key};
 
-/// The changes of managed transforms in the history. Their ID is that of the zone.
-pub(super) const TRANSFORMS: ObjectKind = ObjectKind::Product("managed-transforms");
-
 fn enabled(state: Option<&Value>) -> &[Value] {
     state.map_or(&[], |state| items(state, "/enabled"))
-}
-
-/// Whether a resource holds the zone, or is about to take one.
-fn holds(resource: &Value, zone: &str) -> bool {
-    named_ids(MANAGED_TRANSFORM, resource).contains(&zone)
-        || !annotation(resource, names::CREATING).is_empty()
-}
-
-/// The resources that held the zone at some time up to the change.
-pub(super) fn holders<'f>(facts: &'f History, change: &Change) -> Vec<&'f Versions> {
-    let held = |life: &&Versions| {
-        life.between(Timestamp::MIN, change.at).any(|version| holds(&version.object, &change.id))
-    };
-    facts.of_kind(MANAGED_TRANSFORM).filter(held).collect()
 }
 
 /// Changes that no holder of the zone asked for.
@@ -44,7 +28,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
                 listed(resource).any(|entry| entry["id"] == *id && entry["enabled"] == is_on)
             })
         };
-        let mut holders = holders(facts, change);
+        let mut holders = transform_holders(facts, change);
         holders.retain(|life| {
             facts.is_named_elsewhere(MANAGED_TRANSFORM, &change.id) || may_take(facts, life, &change.id)
         });
@@ -76,7 +60,9 @@ fn last_change<'f>(facts: &'f History, zone: &str, before: Timestamp) -> Option<
 
 /// Whether the resource adopts, or no transform that was switched in the dashboard was on when it took the zone.
 fn may_take(facts: &History, life: &Versions, zone: &str) -> bool {
-    let Some(first) = life.versions.iter().find(|version| holds(&version.object, zone)) else { return false };
+    let Some(first) = life.versions.iter().find(|version| holds_transforms(&version.object, zone)) else {
+        return false;
+    };
     let is_foreign = |change: &Change| change.who == OUT_OF_BAND && change.after.is_some();
     let Some(foreign) = last_change(facts, zone, first.at).filter(|it| is_foreign(it)) else { return true };
     !annotation(&first.object, names::ADOPTION_POLICY).is_empty()
@@ -102,9 +88,10 @@ pub(super) fn orphans(facts: &History) -> Vec<String> {
         let is_later = |other: &&Change| other.object == TRANSFORMS && other.id == change.id;
         let mut later = facts.changes.iter().skip_while(|other| !std::ptr::eq(*other, change)).skip(1);
         let until = later.find(is_later).map_or(Timestamp::MAX, |next| next.at);
-        let held_then =
-            |life: &&Versions| life.at(change.at).is_some_and(|resource| holds(resource, &change.id));
-        let left = holders(facts, change)
+        let held_then = |life: &&Versions| {
+            life.at(change.at).is_some_and(|resource| holds_transforms(resource, &change.id))
+        };
+        let left = transform_holders(facts, change)
             .into_iter()
             .filter(held_then)
             .map(|life| last_holder(facts, life, &change.id));

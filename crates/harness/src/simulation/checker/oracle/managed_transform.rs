@@ -4,8 +4,8 @@ use kinds::names;
 use serde_json::Value;
 
 use super::Subject;
-use crate::simulation::checker::reasons::is_paused;
 use crate::simulation::history::named_ids;
+use crate::simulation::object::is_paused;
 use crate::simulation::object::{annotation, is_ready, items, key, serves, text};
 
 /// The kind.

@@ -6,7 +6,7 @@ use super::Subject;
 use super::model::same;
 use super::rule_models::{EXCEPTION, RULE_MODELS, RuleModel, Variant};
 use crate::scenario::resource_ref;
-use crate::simulation::checker::reasons::is_paused;
+use crate::simulation::object::is_paused;
 use crate::simulation::object::{is_ready, items, key, path, serves, text};
 
 /// An expression that Cloudflare cannot parse.

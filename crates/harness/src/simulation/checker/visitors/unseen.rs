@@ -5,13 +5,13 @@ use kinds::names::routing::RECORD_KIND;
 use serde_json::Value;
 
 use super::super::account;
-use super::super::reasons::is_paused;
 use super::host::{Backend, Request, UNNAMED_PATH};
 use super::requests::hosts;
 use super::visit::Visit;
 use crate::edge::End;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::named_ids;
+use crate::simulation::object::is_paused;
 use crate::simulation::object::{is_going, key, ready, text};
 use crate::world::World;
 
