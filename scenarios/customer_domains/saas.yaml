@@ -1,4 +1,4 @@
-# A zone whose fallback origin leads through the default tunnel. It needs the objects of `../published_class/base.yaml`.
+# A zone whose fallback origin leads through the default tunnel. It needs the objects of `../ingress_controller/base.yaml`.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata: {name: example-com, annotations: {kflare.dev/adoption-policy: adopt}}

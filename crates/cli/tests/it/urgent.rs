@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 const SETUP: &str = r#"world values=init connector=off gateway=on host-check=100h registry=example.com
 cf create zone example.com status=active
-apply ../gateway/base.yaml ../published_class/base.yaml routes.yaml
+apply ../gateway/base.yaml ../ingress_controller/base.yaml routes.yaml
 annotate ingressclass/traefik kflare.dev/publish-through=tunnel
 annotate ingressclass/traefik kflare.dev/origin-service=proxy/traefik
 advance 5m

@@ -375,7 +375,7 @@ mod tests {
              cluster green\napply green.yaml private.yaml\nadvance 1m\ncf connect tunnel green\n{steps}\nadvance 3m\n\
              cf delete tunnel-route 10.20.0.0/16"
         );
-        let script = Script::parse("test", Path::new("../../scenarios/pair"), &text).unwrap();
+        let script = Script::parse("test", Path::new("../../scenarios/failover"), &text).unwrap();
         let run = async {
             let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
             runner.run().await.unwrap();

@@ -253,7 +253,7 @@ mod tests {
              apply ../ingress/class.yaml ../ingress/web.yaml admin.yaml\nsettle\ncf connect tunnel edge\n\
              cluster green tunnel=green\napply ../ingress/class.yaml ../ingress/web.yaml\nadvance 1m\n{steps}"
         );
-        let script = Script::parse("test", Path::new("../../scenarios/pair"), &text).unwrap();
+        let script = Script::parse("test", Path::new("../../scenarios/failover"), &text).unwrap();
         let run = async {
             let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
             runner.run().await.unwrap();

@@ -57,7 +57,7 @@ fn found(steps: &str, plant: impl Fn(&mut Value)) -> String {
     let world =
         "world ingress=account gateway=on resources=routing\ncf create zone example.com status=active";
     let steps = format!("{world}\napply base.yaml\n{steps}\nadvance 2m\ncrash");
-    let script = Script::parse("test", Path::new("../../scenarios/published_class"), &steps).unwrap();
+    let script = Script::parse("test", Path::new("../../scenarios/ingress_controller"), &steps).unwrap();
     let run = async {
         let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
         runner.run().await.unwrap();

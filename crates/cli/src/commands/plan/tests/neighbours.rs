@@ -4,7 +4,7 @@ use super::clusters::{beside_serving_cluster, perform, with_runner};
 use super::*;
 use crate::commands::check::tests::checked;
 
-const ZONE: &str = "apply ../publisher/zone.yaml\nsettle";
+const ZONE: &str = "apply ../dns_publisher/zone.yaml\nsettle";
 
 fn record(object: &str, fields: &str) -> String {
     format!(

@@ -43,7 +43,7 @@ pub(crate) fn published(service: &str) -> String {
 }
 
 pub(crate) fn behind_traefik(manifests: &str, test: impl AsyncFnOnce(&mut World)) {
-    with_options("", "apply ../published_class/base.yaml", async |runner| {
+    with_options("", "apply ../ingress_controller/base.yaml", async |runner| {
         perform(runner, "cf create record lan.example.com A content=198.41.0.4").await;
         serve(&mut runner.world, manifests).await;
         Box::pin(test(&mut runner.world)).await;

@@ -18,7 +18,7 @@ fn a_replaced_record_is_in_the_plan_if_it_returns() {
         ("CNAME", "origin.example.net", &public, Apply(ingress("nginx", "web", "")), true),
         ("A", "198.41.0.4", &protected, Delete(protected.clone()), false),
     ] {
-        with_options("", "apply ../published_class/base.yaml", async |runner| {
+        with_options("", "apply ../ingress_controller/base.yaml", async |runner| {
             perform(runner, &format!("cf create record {HOST} {kind} content={content}")).await;
             serve(&mut runner.world, moved).await;
             let shown = text::changes(&plan_of(&mut runner.world, &revert).await, Style::default());

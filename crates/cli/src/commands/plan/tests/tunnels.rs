@@ -224,7 +224,7 @@ fn an_alias_holds_a_tunnel_until_its_publisher_has_left_it_behind() {
         apply(world, tunnel);
         run(world).await;
         let address = format!("{}.cfargotunnel.com", cloudflare.tunnels()[0]["id"].as_str().unwrap());
-        let published = include_str!("../../../../../../scenarios/publisher/base.yaml");
+        let published = include_str!("../../../../../../scenarios/dns_publisher/base.yaml");
         apply(world, &published.replace("Sync", "UpsertOnly").replace("203.0.113.1", &address));
         run(world).await;
         let text = text::render(&ask(world, Ask::delete(tunnel)).await.unwrap(), Style::default());

@@ -73,7 +73,7 @@ fn the_warning_of_a_publishers_source_ends_each_time() {
     in_world(Options::default(), async |world| {
         apply(world, &resource("Zone", "site", "accountRef: {name: main}, name: example.com"));
         run(world).await;
-        apply(world, include_str!("../../../../../../scenarios/publisher/base.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/dns_publisher/base.yaml"));
         world.start();
         let proxied = "external-dns.kubernetes.io/cloudflare-proxied";
         for _ in 0..2 {

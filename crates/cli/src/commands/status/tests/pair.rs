@@ -33,7 +33,7 @@ fn a_standby_whose_operator_has_stopped_is_not_ready() {
 
 #[test]
 fn a_host_that_stays_down_for_its_login_names_the_way_out() {
-    let steps = format!("apply ../pair/admin.yaml\nsettle\n{STANDBY}\n{LOST}");
+    let steps = format!("apply ../failover/admin.yaml\nsettle\n{STANDBY}\n{LOST}");
     assert_trace(&steps, "web.example.com", State::Broken, "delete tunnel \"edge\" in the dashboard");
 }
 
@@ -41,7 +41,7 @@ fn a_host_that_stays_down_for_its_login_names_the_way_out() {
 fn pair_with_record() -> String {
     let install = |name: &str| {
         format!(
-            "apply ../pair/{name}.yaml ../pair/record.yaml\nannotate zone/example-com kflare.dev/adoption-policy=adopt\n\
+            "apply ../failover/{name}.yaml ../failover/record.yaml\nannotate zone/example-com kflare.dev/adoption-policy=adopt\n\
              advance 1m\ncf connect tunnel {name}\nadvance 2m"
         )
     };

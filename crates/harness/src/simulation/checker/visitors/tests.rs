@@ -121,7 +121,7 @@ fn a_pause_is_an_excuse_only_while_the_zone_is_not_managed() {
 fn a_pause_is_an_excuse_only_for_a_domain_that_was_never_created() {
     let spec = json!({ "zoneRef": { "name": "example" }, "hostname": "a.example.com", "workerName": "app" });
     let domain = format!(
-        "cf create worker app\napply ../publisher/zone.yaml\n{}",
+        "cf create worker app\napply ../dns_publisher/zone.yaml\n{}",
         applied("WorkerCustomDomain", "a", &spec)
     );
     let pause = "annotate workercustomdomain/a kflare.dev/paused=true";
@@ -137,7 +137,7 @@ fn a_pause_is_an_excuse_only_for_a_domain_that_was_never_created() {
 fn a_lost_token_excuses_only_what_cloudflare_alone_shows() {
     let spec = json!({ "zoneRef": { "name": "example" }, "name": "a", "type": "A", "content": "192.0.2.1" });
     let lose = r#"patch secret/cloudflare-token -n kflare-system {"data": {"CF_API_TOKEN": null}}"#;
-    let record = format!("apply ../publisher/zone.yaml\n{}", applied("DNSRecord", "a", &spec));
+    let record = format!("apply ../dns_publisher/zone.yaml\n{}", applied("DNSRecord", "a", &spec));
     let deleted = format!("{record}\nsettle\n{lose}\nsettle\ncf delete record a.example.com");
     excuses_only(&deleted, &format!("{lose}\nsettle\n{record}"), "404 no-record");
     let pause = format!("{record}\nsettle\nannotate cloudflareaccount/main kflare.dev/paused=true\nsettle");
@@ -323,7 +323,8 @@ fn a_canary_ingress_hides_no_false_alarm() {
 
 /// The interruptions that these steps cause.
 fn interruptions(steps: &str) -> String {
-    let text = format!("{SERVED}\napply ../publisher/zone.yaml ../clusters/login.yaml\n{steps}\nadvance 2m");
+    let text =
+        format!("{SERVED}\napply ../dns_publisher/zone.yaml ../clusters/login.yaml\n{steps}\nadvance 2m");
     let script = Script::parse("test", Path::new("../../scenarios/ingress"), &text).unwrap();
     simulate(async {
         let mut runner = Runner::new(script, Mode::default()).unwrap();
