@@ -197,12 +197,12 @@ fn a_missing_rule_is_excused_only_for_the_route_that_was_refused() {
     // The older route adds the host too late, which only its Warning tells.
     let contested = r#"world ingress=on hosts=namespace
         cf create zone example.com status=active
-        apply ../tenants/base.yaml ../tenants/shop.yaml
+        apply ../shared_clusters/base.yaml ../shared_clusters/shop.yaml
         patch ingress/shop {"spec": {"rules": [{"host": "old.example.com"}]}}
         advance 1m
-        apply ../tenants/team_blog.yaml
+        apply ../shared_clusters/team_blog.yaml
         settle
-        apply ../tenants/shop.yaml
+        apply ../shared_clusters/shop.yaml
         settle"#;
     let (found, excuses) = counted(|| found_in(contested, false, PUBLIC));
     assert_eq!((found.as_str(), Vec::from_iter(excuses)), ("", vec![Excuse::RefusedRoute]));
