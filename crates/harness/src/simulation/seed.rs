@@ -264,7 +264,7 @@ mod tests {
 
     #[test]
     fn a_list_is_not_written_after_its_namespace_has_lost_the_account() {
-        let script = include_str!("../../../../scenarios/simulation/list_without_access.txt");
+        let script = include_str!("../../../../scenarios/shared_clusters/list_without_access.txt");
         let mut lines = script.lines().filter(|line| !line.starts_with(['#', 'e'])).map(str::to_owned);
         let (world, lines) = (lines.next().unwrap(), Vec::from_iter(lines));
         for is_repaired in [false, true] {
