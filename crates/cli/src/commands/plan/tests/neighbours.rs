@@ -99,9 +99,12 @@ fn a_check_names_what_is_broken_already() {
 
 #[test]
 fn a_scenario_keeps_the_mail_server_from_every_kind_that_takes_a_host() {
-    let files = std::fs::read_dir("../../scenarios/neighbours").unwrap();
-    let scenarios =
-        String::from_iter(files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()));
+    let files = [
+        "../../scenarios/dns_record/mail_server.txt",
+        "../../scenarios/dns_record/mail_server_of_a_record.txt",
+        "../../scenarios/dns_publisher/mail_records.txt",
+    ];
+    let scenarios = String::from_iter(files.map(|file| std::fs::read_to_string(file).unwrap()));
     // These write no record. They need that of a DNSRecord or of a customer.
     let without_record = ["PagesDomain", "CustomHostname"];
     for kind in kinds::KINDS.iter().filter(|kind| kind.takes_host && !without_record.contains(&kind.name)) {
