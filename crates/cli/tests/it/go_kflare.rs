@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::repository;
 
-/// The fields whose schema also admits what earlier releases stored. `takeover/first_release` checks what is written there.
+/// The fields whose schema also admits what earlier releases stored. `upgrade/first_release` checks what is written there.
 const UNTYPED: [&str; 2] = ["status.protectedTokenSecret.name", "status.protectedTokenSecret.namespace"];
 
 fn schema(plural: &str) -> Value {

@@ -38,7 +38,7 @@ expect cf access-application staff.example.com {"policies": [{"include": [{"emai
 "#;
 
 fn run(text: &str) {
-    let script = Script::parse("urgent", Path::new("../../scenarios/load"), text).unwrap();
+    let script = Script::parse("urgent", Path::new("../../scenarios/access"), text).unwrap();
     let ran = simulate(async {
         let mut runner = Runner::new(script, Mode::default()).unwrap();
         Box::pin(runner.run()).await.unwrap_or_else(|failure| panic!("{failure}"));
