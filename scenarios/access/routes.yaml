@@ -1,4 +1,4 @@
-# One route for each way of taking access away. It needs the base.yaml of gateway and published_class.
+# One route for each way of taking access away. It needs the base.yaml of gateway and ingress_controller.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: staff, namespace: default, annotations: {kflare.dev/login: "ada@example.com,bob@example.com"}}
