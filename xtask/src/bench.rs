@@ -1,5 +1,5 @@
-//! `cargo xtask bench`: runs `kflare sandbox bench` against the sandbox's API server, a real one, or both. The
-//! benchmarks and their targets are defined in kflare itself.
+//! `cargo xtask bench`: runs `kflare-lab bench` against the sandbox's API server, a real one, or both. The
+//! benchmarks and their targets are defined in the crate `lab`.
 
 use std::path::{Path, PathBuf};
 
@@ -34,7 +34,7 @@ pub(crate) struct Options {
     /// Report missed timing targets without failing, for machines that run other work
     #[arg(long)]
     shared_machine: bool,
-    /// Benchmarks to run (see `kflare sandbox bench --help`); defaults to all but `scale`
+    /// Benchmarks to run (see `kflare-lab bench --help`); defaults to all but `scale`
     #[arg(value_name = "ROW")]
     rows: Vec<String>,
 }
@@ -54,7 +54,7 @@ enum Server {
 pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
     let mut missed = Vec::new();
     if options.server != Server::Real {
-        let done = product::sandbox(root, build, "bench", &options.words(None));
+        let done = product::lab_with_kflare(root, build, "bench", &options.words(None));
         missed.extend(done.err().map(|error| error.context("beside the sandbox")));
     }
     if options.server != Server::Sandbox {
@@ -87,11 +87,11 @@ fn beside_real(root: &Path, build: Build, options: &Options) -> anyhow::Result<(
         "--roles".to_owned(),
         "deploy/rbac/manager.yaml".to_owned(),
     ]);
-    product::sandbox(root, build, "bench", &words)
+    product::lab_with_kflare(root, build, "bench", &words)
 }
 
 impl Options {
-    /// The words for the product.
+    /// The arguments of `kflare-lab bench`.
     fn words(&self, sizes: Option<&str>) -> Vec<String> {
         let mut words = self.rows.clone();
         words.extend(self.shared_machine.then(|| "--shared-machine".to_owned()));

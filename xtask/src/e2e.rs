@@ -1,4 +1,4 @@
-//! `cargo xtask e2e`: starts real Kubernetes API servers and runs the scenarios against them with `kflare sandbox run`.
+//! `cargo xtask e2e`: starts real Kubernetes API servers and runs the scenarios against them with `kflare-lab run`.
 
 use std::fs;
 use std::path::Path;
@@ -54,5 +54,5 @@ pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Resul
             words.push(path.display().to_string());
         }
     }
-    product::sandbox(root, build, "run", &words)
+    product::lab_with_kflare(root, build, "run", &words)
 }

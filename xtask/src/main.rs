@@ -67,17 +67,17 @@ enum Chore {
     E2e(e2e::Options),
     /// Fuzz the code that handles untrusted input; needs a C++ compiler
     Fuzz(fuzz::Options),
-    /// Run a load test with 10,000 records and injected faults (`kflare sandbox load`)
+    /// Run a load test with 10,000 records and injected faults (`kflare-lab load`)
     Load {
-        /// Arguments of `kflare sandbox load`, such as --records 1000
+        /// Arguments of `kflare-lab load`, such as --records 1000
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
     /// Update the Cloudflare API schemas that sandbox responses and kflare's requests are validated against
     Schemas(schemas::Options),
-    /// Run seeded random simulations, and print a minimised case for each failure (`kflare sandbox sim`)
+    /// Run seeded random simulations, and print a minimised case for each failure (`kflare-lab sim`)
     Sim {
-        /// Arguments of `kflare sandbox sim`, such as --seeds 200
+        /// Arguments of `kflare-lab sim`, such as --seeds 200
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
@@ -98,9 +98,9 @@ fn main() -> ExitCode {
         Chore::Differential(options) => differential::run(&root, build, &options),
         Chore::E2e(options) => e2e::run(&root, build, &options),
         Chore::Fuzz(options) => fuzz::run(&root, &options),
-        Chore::Load { arguments } => product::sandbox(&root, build, "load", &arguments),
+        Chore::Load { arguments } => product::lab(&root, build, "load", &arguments),
         Chore::Schemas(options) => schemas::run(&root, &options),
-        Chore::Sim { arguments } => product::sandbox(&root, build, "sim", &arguments),
+        Chore::Sim { arguments } => product::lab(&root, build, "sim", &arguments),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

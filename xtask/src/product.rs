@@ -1,12 +1,11 @@
-//! Builds and runs the kflare binary for the tasks that it implements itself: benchmarks, simulations, load tests and
-//! scenarios against real API servers.
+//! Builds kflare, and runs `kflare-lab` for benchmarks, simulations, load tests and scenarios against real API servers.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, bail};
 
-/// The cargo profile that kflare is built with.
+/// The cargo profile that kflare and `kflare-lab` are built with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Build {
     /// As in the image and the archives.
@@ -51,38 +50,66 @@ pub(crate) fn cargo(root: &Path) -> Command {
     cargo
 }
 
-/// Runs `kflare sandbox VERB ARGUMENTS…` with the binary in `KFLARE`, or else with a build of this tree.
-pub(crate) fn sandbox(root: &Path, build: Build, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
-    let given = std::env::var_os("KFLARE").filter(|path| !path.is_empty()).map(PathBuf::from);
+/// Runs `kflare-lab VERB ARGUMENTS…`.
+pub(crate) fn lab(root: &Path, build: Build, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
+    finish(lab_command(root, build)?, verb, arguments)
+}
+
+/// Like [`lab`], for the verbs that start kflare itself: the binary in `KFLARE`, or else a build of this tree.
+pub(crate) fn lab_with_kflare(
+    root: &Path,
+    build: Build,
+    verb: &str,
+    arguments: &[String],
+) -> anyhow::Result<()> {
     // The kernel maps more pages of a file that was just written, as on a node that has pulled the image.
     let copy = target(root).join(format!("kflare-{verb}"));
-    std::fs::copy(given_or_built(root, build, given.as_deref())?, &copy).context("cannot copy kflare")?;
-    let mut kflare = Command::new(copy);
-    let status = kflare
-        .current_dir(root)
-        .args(["sandbox", verb])
-        .args(arguments)
-        .status()
-        .context("cannot start kflare")?;
-    if !status.success() {
-        bail!("`kflare sandbox {verb}` failed");
+    let kflare = given_or_built(root, build, path_in("KFLARE").as_deref())?;
+    std::fs::copy(kflare, &copy).context("cannot copy kflare")?;
+    let mut lab = lab_command(root, build)?;
+    lab.env("KFLARE", copy);
+    finish(lab, verb, arguments)
+}
+
+/// The binary in `KFLARE_LAB`, or else a build of this tree.
+fn lab_command(root: &Path, build: Build) -> anyhow::Result<Command> {
+    let program = match path_in("KFLARE_LAB") {
+        Some(given) => std::path::absolute(given)?,
+        None => built(root, build, "lab", "kflare-lab")?,
+    };
+    let mut lab = Command::new(program);
+    lab.current_dir(root);
+    Ok(lab)
+}
+
+fn finish(mut lab: Command, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
+    if !lab.arg(verb).args(arguments).status().context("cannot start kflare-lab")?.success() {
+        bail!("`kflare-lab {verb}` failed");
     }
     Ok(())
 }
 
+fn path_in(variable: &str) -> Option<PathBuf> {
+    std::env::var_os(variable).filter(|path| !path.is_empty()).map(PathBuf::from)
+}
+
 /// The kflare that a chore was given, or a build of this tree.
 pub(crate) fn given_or_built(root: &Path, build: Build, kflare: Option<&Path>) -> anyhow::Result<PathBuf> {
-    if let Some(path) = kflare {
-        return Ok(std::path::absolute(path)?);
+    match kflare {
+        Some(path) => Ok(std::path::absolute(path)?),
+        None => built(root, build, "kflare", "kflare"),
     }
-    let built = cargo(root)
-        .args(["rustc", "--quiet", "--package", "kflare", "--bin", "kflare"])
+}
+
+fn built(root: &Path, build: Build, package: &str, binary: &str) -> anyhow::Result<PathBuf> {
+    let status = cargo(root)
+        .args(["rustc", "--quiet", "--package", package, "--bin", binary])
         .args(build.flags())
         .status();
-    if !built.context("cannot start cargo")?.success() {
-        bail!("kflare does not build");
+    if !status.context("cannot start cargo")?.success() {
+        bail!("{binary} does not build");
     }
-    Ok(target(root).join(build.folder()).join("kflare"))
+    Ok(target(root).join(build.folder()).join(binary))
 }
 
 /// Where cargo puts what it builds.

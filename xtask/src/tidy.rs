@@ -10,8 +10,8 @@ use crate::codegen;
 
 /// Longest hand-written file: what a reader keeps in mind at once.
 const LINES_MAX: usize = 500;
-/// A crate exists to forbid a dependency; a ninth needs an entry in docs/dev/design-decisions.md.
-const CRATES_MAX: usize = 8;
+/// A crate exists to forbid a dependency; another one needs an entry in docs/dev/design-decisions.md.
+const CRATES_MAX: usize = 9;
 /// Names that say nothing of what is inside.
 const VAGUE_MODULES: &[&str] = &["util", "utils", "common", "helper", "helpers", "misc"];
 /// Unfinished work, and paths of the machine it was written on. In two parts, so that this file does not hold them.

@@ -40,7 +40,7 @@ fn trial(path: PathBuf) -> Trial {
 }
 
 fn check(path: &Path) -> Result<(), String> {
-    let is_full = harness::budget::is_lifted();
+    let is_full = lab::budget::is_lifted();
     // The operator's verdicts are always compared with the edge. Those of `kflare status` cost a list of every kind.
     let reporter = is_full.then_some(cli::commands::sandbox::adapters::verdicts as _);
     let mode = Mode {

@@ -1,15 +1,15 @@
-//! Runs the operator against simulated or real APIs: scenarios, seeded simulation, runs against a real Kubernetes API
-//! server, and benchmarks.
+//! Runs the operator against the simulated APIs, for `kflare sandbox` and for the tests.
 //!
-//! `kflare sandbox` and the integration tests are built on this crate. It does not depend on the command line.
+//! Start in [`world`], which wires an operator to both simulations. [`scenario`] plays a text file of steps in such a world,
+//! [`edge`] answers a visitor's request as Cloudflare would, and [`checker`] compares that with what kflare says.
+//!
+//! This crate is part of the shipped binary. Seeds, sweeps and benchmarks are not, and live in the crate `lab`.
 
-pub mod bench;
-pub mod budget;
-pub mod e2e;
+#![allow(missing_docs, reason = "much is public only for `lab`, and a comment would repeat its name")]
+
+pub mod checker;
 pub mod edge;
 pub mod random;
 pub mod scenario;
-pub mod simulation;
 pub mod text_file;
-pub mod usage;
 pub mod world;

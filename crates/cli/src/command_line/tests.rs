@@ -136,7 +136,7 @@ fn a_sandbox_serves_unless_told_otherwise() {
 #[test]
 fn only_commands_whose_exit_code_is_no_answer_may_go_unread() {
     let answers = |line: &str| read(line).unwrap().command.answers();
-    for line in ["kflare sandbox --once", "kflare sandbox sim", "kflare plan -f a.yaml", "kflare run"] {
+    for line in ["kflare sandbox --once", "kflare sandbox run a.txt", "kflare plan -f a.yaml", "kflare run"] {
         assert!(answers(line), "{line}");
     }
     for line in ["kflare sandbox", "kflare crds", "kflare completions bash"] {

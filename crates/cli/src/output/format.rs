@@ -16,12 +16,12 @@ pub enum Format {
 }
 
 /// Formats a value as indented JSON.
-pub(crate) fn json(value: &Value) -> String {
+pub fn json(value: &Value) -> String {
     format!("{value:#}\n")
 }
 
 /// Formats a value as a YAML document.
-pub(crate) fn yaml(value: &Value) -> anyhow::Result<String> {
+pub fn yaml(value: &Value) -> anyhow::Result<String> {
     serde_saphyr::to_string(value)
         .context("cannot format the output as YAML: use -o json, and please report this")
 }

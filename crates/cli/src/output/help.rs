@@ -111,15 +111,8 @@ mod tests {
     }
 
     #[test]
-    fn hidden_commands_and_flags_are_absent_from_help_but_still_parse() {
+    fn hidden_flags_are_absent_from_help_but_still_parse() {
         for (command, hidden) in [
-            ("sandbox", "sim"),
-            ("sandbox", "load"),
-            ("sandbox", "bench"),
-            ("sandbox run a.txt", "--crashes"),
-            ("sandbox run a.txt", "--only=a"),
-            ("sandbox run a.txt --roles=a", "--cluster=a"),
-            ("sandbox run a.txt --cluster=a", "--roles=a"),
             ("run", "--timings-factor=0.5"),
             ("run", "--leader-elect"),
             ("run", "--enable-http2"),

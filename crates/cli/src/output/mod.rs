@@ -1,7 +1,7 @@
 //! Output for terminals and scripts: tables, progress, help, JSON and YAML.
 
 pub(crate) mod dialogue;
-pub(crate) mod format;
+pub mod format;
 pub(crate) mod help;
 pub(crate) mod page;
 pub mod progress;
@@ -14,8 +14,10 @@ pub(crate) mod title;
 
 pub(crate) use self::format::Format;
 pub(crate) use self::page::{OTHERS_IN_JSON, Page, counted, reason};
-pub(crate) use self::progress::{Progress, ProgressHandle};
+pub use self::progress::Progress;
+pub(crate) use self::progress::ProgressHandle;
 pub(crate) use self::prompt::{confirmed, print, tell};
 pub(crate) use self::style::{Style, is_in_context};
 pub(crate) use self::table::{Cell, TableStyle, lines};
-pub(crate) use self::terminal::{Region, Tone, escaped, harmless};
+pub use self::terminal::Tone;
+pub(crate) use self::terminal::{Region, escaped, harmless};

@@ -85,7 +85,7 @@ fn only_kinds_and_the_shapes_ask_for_the_shape_of_a_kind() {
     let of_member = ["progress.rule.", "progress.upload."];
     let words: Vec<_> = of_kind.into_iter().chain(of_table).chain(of_member).map(str::to_owned).collect();
     let mut code: Vec<_> =
-        ["plan", "operator", "harness", "cli", "../xtask"].into_iter().flat_map(code_of).collect();
+        ["plan", "operator", "harness", "lab", "cli", "../xtask"].into_iter().flat_map(code_of).collect();
     code.retain(|(path, _)| !path.starts_with("crates/plan/src/shape/"));
     assert_eq!(lines_with(&code, &words), [""; 0], "use Kind::traits or plan::shape::of instead");
 }
@@ -125,12 +125,12 @@ fn the_engine_spells_out_no_kind() {
 
 #[test]
 fn names_on_the_wire_stand_in_one_module() {
-    let elsewhere: Vec<_> = ["cf-api", "cli", "harness", "kinds", "operator", "plan"]
+    let elsewhere: Vec<_> = ["cf-api", "cli", "harness", "kinds", "lab", "operator", "plan"]
         .iter()
         .flat_map(|name| code_of(name))
         .filter(|(path, _)| !path.contains("kinds/src/names/") && !path.contains("/generated/"))
-        // The seed runner plays users, who spell names out.
-        .filter(|(path, _)| !path.contains("harness/src/simulation/"))
+        // Seeds and checkers play users, who spell names out.
+        .filter(|(path, _)| !path.contains("lab/src/simulation/") && !path.contains("harness/src/checker/"))
         .collect();
     assert_eq!(lines_with(&elsewhere, &["kflare.dev".to_owned()]), [""; 0], "move these into kinds::names");
 }

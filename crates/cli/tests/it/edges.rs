@@ -6,8 +6,9 @@ use std::path::Path;
 use std::process::Command;
 
 /// Our packages: every crate of the workspace.
-const OURS: &[&str] =
-    &["cf-api", "kflare", "fuzz", "harness", "kindgen", "kinds", "operator", "plan", "sandbox", "xtask"];
+const OURS: &[&str] = &[
+    "cf-api", "kflare", "fuzz", "harness", "kindgen", "kinds", "lab", "operator", "plan", "sandbox", "xtask",
+];
 
 /// The workspace crates that each crate may depend on. A new edge needs an entry in docs/dev/design-decisions.md.
 const EDGES: &[(&str, &[&str])] = &[
@@ -17,6 +18,7 @@ const EDGES: &[(&str, &[&str])] = &[
     ("harness", &["cf-api", "kinds", "operator", "plan", "sandbox"]),
     ("kindgen", &[]),
     ("kinds", &[]),
+    ("lab", &["cf-api", "harness", "kflare", "kinds", "operator", "plan", "sandbox"]),
     ("operator", &["cf-api", "kinds", "plan"]),
     ("plan", &["cf-api", "kinds"]),
     ("sandbox", &[]),
@@ -110,9 +112,14 @@ fn the_sandbox_imports_nothing_of_ours() {
 }
 
 #[test]
-fn the_generator_and_the_cel_engine_stay_where_they_belong() {
-    reaches_none("kflare", &reached("kflare"), &["fuzz", "kindgen", "xtask"]);
-    for package in OURS.iter().filter(|name| !["kflare", "fuzz", "harness", "sandbox"].contains(name)) {
+fn the_shipped_binary_has_nothing_that_only_developers_run() {
+    reaches_none("kflare", &reached("kflare"), &["fuzz", "kindgen", "lab", "xtask"]);
+}
+
+#[test]
+fn the_cel_engine_stays_in_the_sandbox() {
+    for package in OURS.iter().filter(|name| !["kflare", "fuzz", "harness", "lab", "sandbox"].contains(name))
+    {
         reaches_none(package, &reached(package), &["kube-cel", "cel"]);
     }
     let direct = tree("kflare", &["--edges", "normal,build", "--depth", "1"]);
@@ -129,12 +136,14 @@ fn running_and_testing_share_one_build_of_each_dependency() {
             .collect()
     };
     let tested = builds(&["--workspace"]);
-    let product = builds(&["--package", "kflare", "--edges", "normal,build"]);
-    let twice: Vec<_> = product.difference(&tested).collect();
-    assert!(
-        twice.is_empty(),
-        "`cargo test --workspace` enables more features of {twice:#?}: enable them for kflare, too"
-    );
+    for package in ["kflare", "lab"] {
+        let product = builds(&["--package", package, "--edges", "normal,build"]);
+        let twice: Vec<_> = product.difference(&tested).collect();
+        assert!(
+            twice.is_empty(),
+            "`cargo test --workspace` enables more features of {twice:#?}: enable them for {package}, too"
+        );
+    }
 }
 
 #[test]

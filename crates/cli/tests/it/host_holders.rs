@@ -5,11 +5,11 @@
 
 use std::path::Path;
 
-use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
-use harness::simulation::in_order;
 use harness::world::World;
 use kinds::names::ALLOWED_NAMESPACES;
+use lab::budget;
+use lab::simulation::in_order;
 use serde_json::{Value, json};
 
 /// How an object gets the requests for its host.

@@ -129,7 +129,7 @@ fn for_every_sample(mut check: impl FnMut(&Witness, &Sample)) {
     for switches in worlds() {
         let witness = Witness::new(switches);
         let mut random = Random(3);
-        for round in 0..harness::budget::runs(ROUNDS_BUDGET, ROUNDS) {
+        for round in 0..lab::budget::runs(ROUNDS_BUDGET, ROUNDS) {
             for record_type in TYPES {
                 let sample = random.sample(record_type, &format!("r{round}"));
                 let ns = witness.delegate(&sample);
@@ -182,7 +182,7 @@ fn what_others_spell_in_their_own_way_is_no_drift() {
         }
     });
     assert!(
-        stored > harness::budget::runs(ROUNDS_BUDGET, ROUNDS) as usize * TYPES.len() * 10,
+        stored > lab::budget::runs(ROUNDS_BUDGET, ROUNDS) as usize * TYPES.len() * 10,
         "only {stored} spellings were taken"
     );
 }

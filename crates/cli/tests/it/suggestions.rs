@@ -12,10 +12,9 @@ const PROGRAMS: [&str; 7] = ["kubectl ", "kubectl{", "curl ", "helm ", "flux ", 
 const NEARBY_LINES: usize = 8;
 
 /// The commands whose values need no quotes, each with the reason.
-const PLAIN: [(&str, &str); 7] = [
+const PLAIN: [(&str, &str); 6] = [
     ("kflare clusters forget {}", "the registry accepts only letters, digits and -_. in a name"),
     ("kubectl -n {} {command} deployment/{}", "the API server has validated the Deployment's name"),
-    ("kflare sandbox sim --seed {first}", "a number"),
     ("curl -H 'Host: shop.example.com' http://{}/", "a socket address"),
     ("curl http://{}/_sandbox/state", "a socket address"),
     ("Bearer $({token})", "a command that quotes its own values"),

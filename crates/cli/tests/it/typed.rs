@@ -222,7 +222,7 @@ fn help_goes_to_standard_output_and_fits_the_terminal() {
         "plan --help",
         "uninstall --help",
         "sandbox --help",
-        "sandbox sim --help",
+        "sandbox run --help",
         "help plan",
     ] {
         let said = desk.call_with(line, &[("COLUMNS", "72")]);

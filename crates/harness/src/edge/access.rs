@@ -58,8 +58,8 @@ impl Entry {
 
 /// The decision of the application that covers a request.
 #[derive(Debug)]
-pub(crate) struct Login {
-    pub(crate) id: String,
+pub struct Login {
+    pub id: String,
     pub(super) name: String,
     pub(super) entry: Entry,
     /// False also if its only policies that should admit somebody have a `require` that nobody can meet.

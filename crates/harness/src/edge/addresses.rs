@@ -5,19 +5,19 @@ use sandbox::cloudflare::{Cloudflare, bucket_id, workers_subdomain};
 
 /// One address, whether it is turned on or not.
 #[derive(Clone, Debug)]
-pub(crate) struct GivenAddress {
+pub struct GivenAddress {
     /// For previews, a `*` stands for the version or the deployment.
-    pub(crate) host: String,
+    pub host: String,
     pub(crate) account: String,
     /// Names what answers there, as [`End::Product`](super::End::Product) does.
     pub(crate) product: String,
-    pub(crate) is_on: bool,
+    pub is_on: bool,
     /// Whether Access can protect it.
     pub(super) passes_access: bool,
 }
 
 impl GivenAddress {
-    pub(crate) fn all(cloudflare: &Cloudflare) -> Vec<Self> {
+    pub fn all(cloudflare: &Cloudflare) -> Vec<Self> {
         let mut all = Vec::new();
         let mut add = |account: &str, product: &str, host: String, is_on: bool| {
             // Docs, `r2/buckets/public-buckets`: access controls need a custom domain.

@@ -45,15 +45,15 @@ use tower::Service;
 
 pub use self::access::Entry;
 pub(crate) use self::access::covers;
-pub(crate) use self::addresses::GivenAddress;
+pub use self::addresses::GivenAddress;
 pub(crate) use self::balancer::Choice;
 pub use self::beside_api::BesideApi;
-pub(crate) use self::controller::{Controller, IngressPath};
+pub(crate) use self::controller::Controller;
+pub use self::controller::IngressPath;
 pub(crate) use self::objects::{Copied, Objects};
-pub(crate) use self::people::{Admission, Door};
-pub(crate) use self::request::EdgeRequest;
-pub use self::request::{BadRequest, host_of};
-pub(crate) use self::route::{End, Route};
+pub use self::people::{Admission, Door};
+pub use self::request::{BadRequest, EdgeRequest, host_of};
+pub use self::route::{End, Route};
 
 /// The simulated edge, as a tower service that `sandbox::serve` can bind to a port.
 #[derive(Clone, Debug)]

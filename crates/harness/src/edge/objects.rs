@@ -6,7 +6,7 @@ use sandbox::kubernetes::ApiServer;
 use serde_json::Value;
 
 /// Read access to the objects of a cluster.
-pub(crate) trait Objects {
+pub trait Objects {
     /// One object. A kind without namespaces takes `None`.
     fn get(&self, kind: &str, namespace: Option<&str>, name: &str) -> Option<Value>;
 

@@ -24,9 +24,9 @@ const SLICE_LABEL: &str = "kubernetes.io/service-name";
 
 /// A Service and its port.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ServicePort {
-    pub(crate) namespace: String,
-    pub(crate) name: String,
+pub struct ServicePort {
+    pub namespace: String,
+    pub name: String,
     /// `None` if the URL has no port and its scheme has no default.
     pub(super) port: Option<u16>,
 }
@@ -44,7 +44,7 @@ pub(super) enum Target {
 
 /// The reason a request cannot reach its Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Missing {
+pub enum Missing {
     /// There is no such Service.
     Service(ServicePort),
     /// The Service lacks the port. Holds the TCP ports that it does have.

@@ -29,7 +29,7 @@ const STRANGER: &str = "stranger@elsewhere.example";
 
 /// When a person gets in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Admission {
+pub enum Admission {
     /// In all circumstances.
     Always,
     /// In some circumstances.
@@ -40,7 +40,7 @@ pub(crate) enum Admission {
 
 /// The policies of an application, and the groups that they use.
 #[derive(Debug)]
-pub(crate) struct Door {
+pub struct Door {
     /// In order of precedence, the reusable ones with their content.
     policies: Vec<Value>,
     groups: Vec<CloudObject>,
@@ -48,7 +48,7 @@ pub(crate) struct Door {
 
 impl Door {
     /// Reads the application with this ID. Returns `None` if there is none, or if it has too many conditions.
-    pub(crate) fn of(cloudflare: &Cloudflare, id: &str) -> Option<Self> {
+    pub fn of(cloudflare: &Cloudflare, id: &str) -> Option<Self> {
         let application =
             cloudflare.objects_of("access-application").into_iter().find(|found| found.id == id)?;
         let mut door = Self { policies: items(&application.json, "policies").to_vec(), groups: Vec::new() };
@@ -84,7 +84,7 @@ impl Door {
     }
 
     /// The addresses that its rules name, one more in each domain that they name, and a stranger's.
-    pub(crate) fn sample_addresses(&self) -> BTreeSet<String> {
+    pub fn sample_addresses(&self) -> BTreeSet<String> {
         let mut addresses = BTreeSet::from([STRANGER.to_owned()]);
         for rule in self.rules() {
             addresses.extend(rule["email"]["email"].as_str().map(str::to_lowercase));
@@ -97,7 +97,7 @@ impl Door {
     }
 
     /// Returns when the person with this address gets in.
-    pub(crate) fn admits(&self, address: &str) -> Admission {
+    pub fn admits(&self, address: &str) -> Admission {
         let conditions = self.conditions();
         let mut outcomes = BTreeSet::new();
         for combination in 0..1_usize << conditions.len() {

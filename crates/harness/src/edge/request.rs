@@ -14,7 +14,7 @@ const HOST_MAX: usize = 253;
 
 /// The host and path of a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct EdgeRequest {
+pub struct EdgeRequest {
     /// The host in lower case, without a port or trailing dot.
     pub(super) host: String,
     /// Whether the original host contained upper-case letters.
@@ -65,7 +65,7 @@ impl BadRequest {
 
 impl EdgeRequest {
     /// A request for a host that is in lower case already.
-    pub(crate) fn new(host: &str, path: &str) -> Self {
+    pub fn new(host: &str, path: &str) -> Self {
         Self { host: host.to_owned(), had_capitals: false, path: path.to_owned(), has_query: false }
     }
 

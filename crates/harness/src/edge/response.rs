@@ -34,7 +34,7 @@ impl End {
     /// without rules (`ingress/origin_service.go`). Every error becomes a 502 (`connection/http2.go`), including a token
     /// of another issuer (`proxy/proxy.go`). The other codes are the sandbox's own: 403 stands for the redirect to the
     /// login page, and 404 for a request that it cannot follow.
-    pub(crate) fn status(&self) -> u16 {
+    pub fn status(&self) -> u16 {
         match self {
             Self::Unasked(unasked) => unasked.status(),
             Self::Path(_) => 400,
@@ -91,7 +91,7 @@ impl End {
     }
 
     /// The value of `end` in the JSON body.
-    pub(crate) const fn word(&self) -> &'static str {
+    pub const fn word(&self) -> &'static str {
         match self {
             Self::Unasked(_) => "unasked",
             Self::NoZone => "no-zone",
@@ -132,7 +132,7 @@ impl End {
 
 impl Route {
     /// Describes the outcome of the request and, where known, the fix.
-    pub(crate) fn sentence(&self, end: &End) -> String {
+    pub fn sentence(&self, end: &End) -> String {
         let host = &self.asked.host;
         let field = |value: &Option<Value>, name: &str| {
             value.as_ref().and_then(|value| value[name].as_str()).unwrap_or_default().to_owned()

@@ -29,22 +29,22 @@ const HOSTS_SHOWN: usize = 20;
 
 /// The objects that a request matched, up to the step at which routing ended.
 #[derive(Debug)]
-pub(crate) struct Route {
+pub struct Route {
     pub(super) asked: EdgeRequest,
     pub(crate) zone: Option<Value>,
-    pub(crate) record: Option<Value>,
+    pub record: Option<Value>,
     /// The choice of the load balancer that answers in place of DNS.
     pub(crate) balancer: Option<Choice>,
     /// The Access application that decides the request.
-    pub(crate) login: Option<Login>,
+    pub login: Option<Login>,
     /// The Zero Trust organization of the zone's account, or null.
     pub(super) organization: Value,
     pub(crate) tunnel: Option<Value>,
-    pub(crate) rule: Option<MatchedRule>,
+    pub rule: Option<MatchedRule>,
     /// The ingress controller that the rule leads to.
-    pub(crate) controller: Option<Passage>,
+    pub controller: Option<Passage>,
     /// The Service that the rule names, or that the controller has chosen.
-    pub(crate) service: Option<ServicePort>,
+    pub service: Option<ServicePort>,
     /// Additional remarks for the user.
     pub(super) notes: Vec<String>,
     /// What an anonymous visitor gets.
@@ -57,20 +57,20 @@ pub(crate) struct Route {
 
 /// The tunnel rule that matches a request.
 #[derive(Debug)]
-pub(crate) struct MatchedRule {
+pub struct MatchedRule {
     /// The 0-based index in the configuration.
     pub(crate) index: usize,
     pub(crate) of: usize,
     /// The rule as written in the configuration.
     pub(super) rule: Value,
-    pub(crate) service: String,
+    pub service: String,
     /// The tunnel's `originRequest` settings, overridden by those of the rule.
-    pub(crate) origin: Map<String, Value>,
+    pub origin: Map<String, Value>,
 }
 
 /// The outcome of routing a request.
 #[derive(Debug)]
-pub(crate) enum End {
+pub enum End {
     /// The request has no usable host or path.
     Unasked(BadRequest),
     /// No zone contains the host.
@@ -165,11 +165,7 @@ impl Route {
     }
 
     /// Like [`Self::walk`], as if every tunnel had a cloudflared.
-    pub(crate) fn walk_connected(
-        kubernetes: &dyn Objects,
-        cloudflare: &Cloudflare,
-        asked: EdgeRequest,
-    ) -> Self {
+    pub fn walk_connected(kubernetes: &dyn Objects, cloudflare: &Cloudflare, asked: EdgeRequest) -> Self {
         Self { asked, assumes_connection: true, ..Self::empty_route(End::Reached) }
             .complete(kubernetes, cloudflare)
     }
@@ -192,7 +188,7 @@ impl Route {
     }
 
     /// Who may enter.
-    pub(crate) fn entry(&self) -> Entry {
+    pub fn entry(&self) -> Entry {
         self.login.as_ref().map_or(Entry::Public, |login| login.entry)
     }
 
@@ -203,7 +199,7 @@ impl Route {
     }
 
     /// What a visitor gets who may log in.
-    pub(crate) fn outcome(&self) -> &End {
+    pub fn outcome(&self) -> &End {
         self.behind.as_ref().unwrap_or(&self.end)
     }
 

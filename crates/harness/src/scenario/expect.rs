@@ -13,7 +13,8 @@ use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
 use super::{objects, rules, transcript, tunnels, visit};
-use crate::simulation::{EndState, is_of_registry};
+use crate::checker::end_state::EndState;
+use crate::checker::history::is_of_registry;
 use crate::world::{Side, credentials, gateway};
 
 /// Between two looks at what is not yet as expected.

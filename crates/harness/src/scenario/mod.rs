@@ -18,10 +18,9 @@ mod visit;
 
 pub use self::environment::{Environment, NeedsSandbox};
 pub use self::error::{Failure, Problem, ScriptError};
-pub(crate) use self::perform::forget;
-pub(crate) use self::rules::resource_ref;
-pub(crate) use self::run::options;
-pub use self::run::{Finished, Mode, Planner, RunError, Runner, run_file, simulate};
+pub use self::perform::forget;
+pub use self::rules::resource_ref;
+pub use self::run::{Finished, Mode, Planner, RunError, Runner, options, run_file, simulate};
 pub use self::script::{
     CloudflareEdit, Command, Expectation, FaultSpec, ObjectName, RecordName, Script, Setup, Step,
 };

@@ -109,7 +109,7 @@ async fn roll_back(world: &impl Environment, object: &ObjectName, fields: &[Stri
 }
 
 /// Does what `kflare clusters forget` does.
-pub(crate) async fn forget(world: &mut impl Environment, name: &str) -> Result<(), String> {
+pub async fn forget(world: &mut impl Environment, name: &str) -> Result<(), String> {
     let (client, transport, config) = world.ways();
     let flags = config.registry.as_ref().ok_or("the cluster has no registry; set owner=ID")?;
     for mut opened in Opened::all(&client, &transport, &config, flags).await? {

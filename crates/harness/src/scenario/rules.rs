@@ -10,7 +10,7 @@ use crate::world::ResourceType;
 const REF_BYTES: usize = 16;
 
 /// The documented ref of a resource's rule. It is computed here again, so that tests do not share a mistake in it.
-pub(crate) fn resource_ref(kind: &str, namespace: &str, name: &str) -> String {
+pub fn resource_ref(kind: &str, namespace: &str, name: &str) -> String {
     let hash = Sha256::digest(format!("{kind}/{namespace}/{name}"));
     format!("kflare-{}", hex::encode(&hash[..REF_BYTES]))
 }

@@ -7,6 +7,7 @@ use std::path::Path;
 use futures::future::LocalBoxFuture;
 use jiff::Timestamp;
 use kinds::names::ingress::COMMENT_TEMPLATE;
+
 use operator::{Config, Portions, Transport};
 use sandbox::kubernetes::Status;
 
@@ -15,8 +16,8 @@ use super::error::{Failure, ScriptError};
 use super::script::{Command, ObjectName, Script, Step};
 use super::transcript::{self, Transcript};
 use super::{expect, perform, switches};
-use crate::simulation::checker;
-use crate::simulation::checker::visitors::{self, Expects, Reporter};
+use crate::checker;
+use crate::checker::visitors::{self, Expects, Reporter};
 use crate::world::{CrashPoint, Options, Settled, World, Writes, violations};
 
 /// Renders the text of `kflare plan` for one object. It is passed in because the command lives in the `cli` crate.
@@ -125,7 +126,7 @@ pub fn run_file(path: &Path, mode: Mode) -> Result<Finished, RunError> {
 }
 
 /// The world that a script wants.
-pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failure>> {
+pub fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failure>> {
     let setup = &script.setup;
     let switches = switches::initial(setup).map_err(|message| {
         let (line, text) = script.world.clone().unwrap_or_default();
@@ -216,7 +217,7 @@ impl<S: Environment> Runner<S> {
     }
 
     /// The steps of the script.
-    pub(crate) fn steps(&self) -> Vec<Step> {
+    pub fn steps(&self) -> Vec<Step> {
         self.script.steps.clone()
     }
 

@@ -44,7 +44,7 @@ impl ClusterSpec {
         Self { name: name.to_owned(), ..Self::default() }
     }
 
-    pub(crate) fn configure(&self, flags: &mut Flags) {
+    pub fn configure(&self, flags: &mut Flags) {
         if let Some(owner) = &self.owner {
             owner.clone_into(&mut flags.registry.get_or_insert_with(registry).owner);
         }
@@ -121,7 +121,7 @@ impl World {
     }
 
     /// Returns what a backup tool would save, with whatever others depend on first.
-    pub(crate) fn backup(&self) -> Vec<Value> {
+    pub fn backup(&self) -> Vec<Value> {
         let kinds = ResourceType::all().filter(|it| it.kind != "Event");
         let mut all = Vec::from_iter(kinds.flat_map(|it| self.kubernetes.list(&it.kind)));
         all.retain(|it| {

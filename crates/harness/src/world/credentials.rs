@@ -8,7 +8,7 @@ use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
 /// `current`, `previous` during the overlap of a rotation, or `refused`. The Secret's keys can have any names.
-pub(crate) fn state(api: &Cloudflare, secret: &Value) -> &'static str {
+pub fn state(api: &Cloudflare, secret: &Value) -> &'static str {
     if !secret["data"]["CF_API_TOKEN"].is_null() {
         let has_expired = |token: &Value| {
             token["expires_on"]
@@ -36,7 +36,7 @@ pub(crate) fn state(api: &Cloudflare, secret: &Value) -> &'static str {
 }
 
 /// The API token that a Secret holds, provided that any S3 keys in it are those of that token.
-pub(crate) fn api_token(api: &Cloudflare, secret: &Value) -> Option<Value> {
+pub fn api_token(api: &Cloudflare, secret: &Value) -> Option<Value> {
     let entry = |key: &str| STANDARD.decode(secret["data"][key].as_str()?).ok();
     let hash = hex::encode(Sha256::digest(entry("CF_API_TOKEN")?));
     let token = api.objects_of("api-token").into_iter().find(|it| it.json["s3_secret"] == hash)?;

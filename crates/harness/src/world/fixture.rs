@@ -101,7 +101,7 @@ pub struct Options {
 
 impl Options {
     /// The same for an operator whose pauses are scaled.
-    pub(crate) fn scaled(mut self, factor: f64) -> Self {
+    pub fn scaled(mut self, factor: f64) -> Self {
         // What the operator grants to new zones and tokens is scaled, and so is what they take.
         let spread = &mut self.switches.lag.access_after_create;
         *spread = spread.mul_f64(factor);
@@ -114,12 +114,12 @@ impl Options {
 
 impl Options {
     /// Whether any namespace may add paths to any host.
-    pub(crate) fn shares_hosts(&self) -> bool {
+    pub fn shares_hosts(&self) -> bool {
         self.hosts == HostOwnership::Shared
     }
 
     /// Whether each host belongs to one namespace.
-    pub(crate) fn has_host_owners(&self) -> bool {
+    pub fn has_host_owners(&self) -> bool {
         self.hosts == HostOwnership::Namespace
     }
 }
@@ -196,13 +196,13 @@ pub(super) fn set(kubernetes: &ApiServer, options: &Options) -> Result<(), Statu
 }
 
 /// The account and the token that every Cloudflare here begins with.
-pub(crate) fn furnish(cloudflare: &Cloudflare) {
+pub fn furnish(cloudflare: &Cloudflare) {
     cloudflare.add_account(ACCOUNT_ID, ACCOUNT_NAME);
     cloudflare.add_token(TOKEN, Token::all(ACCOUNT_ID));
 }
 
 /// What stands in Kubernetes.
-pub(crate) fn objects(options: &Options) -> Vec<Value> {
+pub fn objects(options: &Options) -> Vec<Value> {
     let mut objects = vec![namespace()];
     if !options.empty {
         objects.extend([secret(), account()]);

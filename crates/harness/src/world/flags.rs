@@ -68,7 +68,7 @@ impl Flags {
     }
 
     /// Returns the arguments for a child process, whose pauses are scaled by `factor`.
-    pub(crate) fn arguments(&self, factor: f64) -> Vec<String> {
+    pub fn arguments(&self, factor: f64) -> Vec<String> {
         let settings = self.scaled(factor);
         let millis = |duration: Duration| format!("{}ms", duration.as_millis());
         let list = |names: &BTreeSet<String>| Vec::from_iter(names.iter().map(String::as_str)).join(",");

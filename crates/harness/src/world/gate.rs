@@ -112,7 +112,7 @@ pub(crate) type OnWrite = Box<dyn FnMut(&str) + Send>;
 
 /// Holds each [`OnWrite`] of a cluster, across the restarts of its operator. Clones share them.
 #[derive(Clone, Default)]
-pub(crate) struct WriteHook(Arc<Mutex<Hooks>>);
+pub struct WriteHook(Arc<Mutex<Hooks>>);
 
 #[derive(Default)]
 struct Hooks {
@@ -127,7 +127,7 @@ impl WriteHook {
     }
 
     /// Adds a hook that stays.
-    pub(crate) fn add(&self, hook: OnWrite) {
+    pub fn add(&self, hook: OnWrite) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).lasting.push(hook);
     }
 

@@ -33,16 +33,16 @@ pub fn is_problem(condition: &Value) -> bool {
 }
 
 /// The name of a controller that is not kflare.
-pub(crate) const OTHER_CONTROLLER: &str = "example.net/other";
+pub const OTHER_CONTROLLER: &str = "example.net/other";
 
 /// A manifest of one of the four kinds. The API server ignores the namespace of a GatewayClass.
-pub(crate) fn manifest(kind: &str, namespace: &str, name: &str, spec: &Value) -> Value {
+pub fn manifest(kind: &str, namespace: &str, name: &str, spec: &Value) -> Value {
     let metadata = json!({ "namespace": namespace, "name": name });
     json!({ "apiVersion": "gateway.networking.k8s.io/v1", "kind": kind, "metadata": metadata, "spec": spec })
 }
 
 /// The status that [`OTHER_CONTROLLER`] gives to a route.
-pub(crate) fn verdict(parent: &Value, is_accepted: bool, message: &str) -> Value {
+pub fn verdict(parent: &Value, is_accepted: bool, message: &str) -> Value {
     let status = if is_accepted { "True" } else { "False" };
     let conditions = json!([{ "type": "Accepted", "status": status, "message": message }]);
     json!({ "parents": [{ "parentRef": parent, "controllerName": OTHER_CONTROLLER, "conditions": conditions }] })

@@ -4,14 +4,14 @@
 mod catalog;
 mod clusters;
 mod connectors;
-pub(crate) mod credentials;
-pub(crate) mod fixture;
+pub mod credentials;
+pub mod fixture;
 mod flags;
 mod gate;
 pub mod gateway;
 mod settle;
 pub mod values;
-pub(crate) mod wiring;
+pub mod wiring;
 
 use std::cell::Cell;
 
@@ -54,7 +54,7 @@ pub struct World {
     /// The clock of the machine that the operator runs on, which can go wrong.
     pub node_clock: Clock,
     /// When that clock was set, and by how much.
-    pub(crate) jumps: Vec<(Timestamp, SignedDuration)>,
+    pub jumps: Vec<(Timestamp, SignedDuration)>,
     /// The start and the end of each time in which no operator ran.
     pub(crate) stops: Vec<[Timestamp; 2]>,
     /// When the last operator was killed, until the next one starts.
@@ -64,9 +64,9 @@ pub struct World {
     /// The other clusters on the same Cloudflare.
     others: Vec<World>,
     /// The clusters that were forgotten while they were stopped.
-    pub(crate) forgotten: Vec<World>,
+    pub forgotten: Vec<World>,
     /// Lets a checker look at Cloudflare after each write of this cluster's operator.
-    pub(crate) on_write: gate::WriteHook,
+    pub on_write: gate::WriteHook,
     options: Options,
     replicas: Vec<Replica>,
     /// How many were ever started: each has a name of its own.
@@ -106,7 +106,7 @@ impl Drop for Held {
 }
 
 /// What did not fit the facts of the real API since the last time, in words.
-pub(crate) fn violations(cloudflare: &Cloudflare) -> Vec<String> {
+pub fn violations(cloudflare: &Cloudflare) -> Vec<String> {
     cloudflare
         .take_violations()
         .iter()
@@ -189,7 +189,7 @@ impl World {
     }
 
     /// Sets the clock of the operator's machine.
-    pub(crate) fn jump(&mut self, by: SignedDuration) {
+    pub fn jump(&mut self, by: SignedDuration) {
         self.jumps.push((self.clock.now(), by));
         self.node_clock.jump(by);
     }
@@ -236,7 +236,7 @@ impl World {
     }
 
     /// Whether an operator was started to replace another.
-    pub(crate) fn has_restarted(&self) -> bool {
+    pub fn has_restarted(&self) -> bool {
         self.started as usize > usize::from(self.options.replicas.max(1))
     }
 

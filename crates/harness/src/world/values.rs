@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::Flags;
 
 /// The owner ID that the manual uses.
-pub(crate) const OWNER_ID: &str = "production";
+pub const OWNER_ID: &str = "production";
 
 /// The default of `--drift-check-interval`.
 pub const DRIFT_CHECK_INTERVAL: Duration = Duration::from_secs(60 * 60);

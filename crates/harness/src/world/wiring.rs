@@ -28,7 +28,7 @@ use super::{DefaultTunnelFlags, FIRST_CLUSTER, Gate, GatewayApi, Options, Side};
 const IDENTITY: &str = "sandbox";
 
 /// The base path that the Cloudflare side expects, as the real API has it.
-pub(crate) const BASE_PATH: &str = "/client/v4";
+pub const BASE_PATH: &str = "/client/v4";
 
 pub(super) fn client(kubernetes: &ApiServer, gate: &Gate) -> kube::Client {
     let (service, gate) = (gate.before(Side::Kubernetes, kubernetes.service()), gate.clone());
@@ -38,7 +38,7 @@ pub(super) fn client(kubernetes: &ApiServer, gate: &Gate) -> kube::Client {
     kube::Client::new(service, "default")
 }
 
-pub(crate) fn transport(cloudflare: &Cloudflare, gate: &Gate) -> Transport {
+pub fn transport(cloudflare: &Cloudflare, gate: &Gate) -> Transport {
     transport_of(FIRST_CLUSTER, cloudflare, gate)
 }
 
@@ -57,7 +57,7 @@ pub(super) fn transport_of(cluster: &str, cloudflare: &Cloudflare, gate: &Gate) 
     transport::in_process(service, BASE_PATH)
 }
 
-pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
+pub fn config(options: &Options, clock: &Clock, number: u32) -> Config {
     let clock = clock.clone();
     let mut config = Config::new(Arc::new(move || clock.now()));
     config.seed = options.seed ^ options.machine;

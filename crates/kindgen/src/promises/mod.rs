@@ -1,6 +1,6 @@
 //! Derives the scenarios that check each promise for each kind, and for each field where it applies.
 //!
-//! There are too many to commit, so `crates/cli/tests/it/promises.rs` asks for them when it runs.
+//! There are too many to commit, so `crates/lab/tests/it/promises.rs` asks for them when it runs.
 //!
 //! | Module | Job |
 //! |---|---|

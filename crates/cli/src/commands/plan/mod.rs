@@ -25,7 +25,7 @@ mod phases;
 mod risks;
 mod routing_inputs;
 mod settings;
-pub(crate) mod simulated;
+pub mod simulated;
 mod specs;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -41,7 +41,7 @@ pub(crate) async fn around(
 }
 
 /// Returns the visitors' view of the plan for a seed's last edit.
-pub(crate) async fn visitors(
+pub async fn visitors(
     (client, cloudflare, mut config): (kube::Client, Transport, Config),
     now: Timestamp,
     manifest: &serde_json::Value,

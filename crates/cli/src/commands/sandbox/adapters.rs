@@ -1,13 +1,11 @@
-//! Lets scenarios and seeds run `kflare plan` and `kflare status`, which the harness cannot import.
+//! Lets scenarios run `kflare plan` and `kflare status`, which the harness cannot import.
 
 use futures::future::LocalBoxFuture;
+use harness::checker::visitors::Verdicts;
 use harness::scenario::ObjectName;
-use harness::simulation::Edit;
-use harness::simulation::checker::visitors::Verdicts;
 use harness::world::{SECRET_NAMESPACE, World};
 use jiff::Timestamp;
 use kinds::{Key, names};
-use operator::preview::Visitors;
 use operator::{Config, Transport};
 
 use crate::cluster::{Installation, Snapshot};
@@ -23,11 +21,6 @@ pub fn for_scenario(
 ) -> LocalBoxFuture<'_, anyhow::Result<String>> {
     let key = Key::new(object.namespace.clone(), object.name.clone());
     Box::pin(simulated::around(clients, now, &object.resource.kind, key))
-}
-
-/// Plans a seed's last edit.
-pub fn for_seed<'a>(world: &'a World, edit: &'a Edit) -> LocalBoxFuture<'a, anyhow::Result<Visitors>> {
-    Box::pin(simulated::visitors(world.ways(), world.clock.now(), &edit.manifest, edit.is_deletion))
 }
 
 /// Returns what `kflare status` says about the hosts of a scenario's cluster.

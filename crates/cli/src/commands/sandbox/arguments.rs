@@ -1,11 +1,10 @@
-//! Defines the flags of `kflare sandbox` and its subcommands. Those meant for developing kflare are hidden from help.
+//! Defines the flags of `kflare sandbox` and `kflare sandbox run`.
 
 use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::builder::{BoolishValueParser, RangedU64ValueParser};
+use clap::builder::BoolishValueParser;
 use clap::{Args, Subcommand, ValueEnum};
-use harness::simulation::{RECORDS_MAX, RECORDS_MIN};
 use operator::telemetry::log::Level;
 use sandbox::cloudflare::Plan;
 
@@ -138,96 +137,6 @@ impl From<PlanName> for Plan {
 pub enum SandboxCommand {
     /// Run scenarios: text files that list steps and their expected results
     Run(ScenarioArguments),
-    /// Run randomized simulations of manifests, edits, faults and crashes, and check kflare's guarantees
-    #[command(hide = true)]
-    Sim(SeedArguments),
-    /// Run thousands of records through injected faults, and check kflare's guarantees
-    #[command(hide = true)]
-    Load(LoadArguments),
-    /// Measure API calls, time and memory; takes minutes and is best run with a release build
-    #[command(hide = true)]
-    Bench(BenchArguments),
-}
-
-/// The arguments of `kflare sandbox bench`.
-#[derive(Args, Debug)]
-#[command(after_help = BENCH_EXAMPLES)]
-pub struct BenchArguments {
-    /// The benchmarks to run. Empty means all.
-    #[arg(value_name = "ROW", help = rows_help())]
-    pub rows: Vec<String>,
-
-    /// Record counts for the `curve` benchmark; targets are measured with the largest
-    #[arg(long, env = "KFLARE_BENCH_SIZES", value_name = "NUMBERS", value_delimiter = ',', value_parser = record_count(), default_values_t = [10, 100, 1_000, 10_000])]
-    pub sizes: Vec<u32>,
-
-    /// Size that the `growth` benchmarks compare with ten times as many; each has its own by default
-    #[arg(long, env = "KFLARE_BENCH_GROWTH_SIZE", value_name = "NUMBER")]
-    pub growth_size: Option<usize>,
-
-    /// Output format
-    #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
-    pub output: Output,
-
-    /// Directory of a real API server to measure against, as set up by testing/kube-apiserver
-    #[arg(long, hide = true, value_name = "FOLDER", requires = "roles")]
-    pub cluster: Option<PathBuf>,
-
-    /// Manifest with the operator's ServiceAccount and roles for that API server
-    #[arg(long, hide = true, value_name = "FILE", requires = "cluster")]
-    pub roles: Option<PathBuf>,
-
-    /// Report missed time targets without failing, for machines that run other work
-    #[arg(long, env = "KFLARE_SHARED_MACHINE", value_parser = BoolishValueParser::new())]
-    pub shared_machine: bool,
-}
-
-/// Parses a record count between 1 and the largest zone quota.
-fn record_count() -> RangedU64ValueParser<u32> {
-    RangedU64ValueParser::new().range(1..=1_000_000)
-}
-
-fn rows_help() -> String {
-    let names = harness::bench::ROWS.join(", ");
-    format!("Benchmarks to run: {names}; defaults to all but scale")
-}
-
-/// The flags of `kflare sandbox sim`.
-#[derive(Args, Debug)]
-#[command(after_help = SEED_EXAMPLES)]
-pub struct SeedArguments {
-    /// Number of seeds to run
-    #[arg(long, env = "KFLARE_SEEDS", value_name = "NUMBER", default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..))]
-    pub seeds: u64,
-
-    /// First seed. Each multiple of 1000000000000 starts another sort of scenario: protected routes, two clusters, a DNSPublisher, grants, and all writers of a host together
-    #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
-    pub seed: u64,
-
-    /// Run half of the seeds from --seed, and share the rest among the other sorts of scenario
-    #[arg(long, env = "KFLARE_ALL_SORTS", value_parser = BoolishValueParser::new())]
-    pub all_sorts: bool,
-
-    /// Also list the seeds that pass
-    #[arg(long, env = "KFLARE_EACH", value_parser = BoolishValueParser::new())]
-    pub each: bool,
-
-    /// Print the whole scenario of a failing seed instead of shrinking it, which takes hundreds of runs
-    #[arg(long, env = "KFLARE_NO_SHRINK", value_parser = BoolishValueParser::new())]
-    pub no_shrink: bool,
-
-    /// How many of 1,000 seeds may fail without failing the run. A safety failure always fails it
-    #[arg(long, env = "KFLARE_TOLERATE", value_name = "NUMBER", default_value_t = 0)]
-    pub tolerate: u64,
-}
-
-/// The flags of `kflare sandbox load`.
-#[derive(Args, Debug)]
-#[command(after_help = LOAD_EXAMPLES)]
-pub struct LoadArguments {
-    /// Number of records, from 1,000 (more than one reconcile handles) to the supported maximum of 10,000
-    #[arg(long, env = "KFLARE_LOAD_RECORDS", value_name = "NUMBER", default_value_t = RECORDS_MAX, value_parser = RangedU64ValueParser::<u32>::new().range(u64::from(RECORDS_MIN)..=u64::from(RECORDS_MAX)))]
-    pub records: u32,
 }
 
 /// The arguments of `kflare sandbox run`.
@@ -241,22 +150,6 @@ pub struct ScenarioArguments {
     /// Random seed for generated IDs and jitter
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
-
-    /// Directories of real API servers, as set up by testing/kube-apiserver; scenarios run against them in real time
-    #[arg(long, hide = true, value_name = "FOLDER", requires = "roles")]
-    pub cluster: Vec<PathBuf>,
-
-    /// Manifest with the operator's ServiceAccount and roles for those API servers
-    #[arg(long, hide = true, value_name = "FILE", requires = "cluster")]
-    pub roles: Vec<PathBuf>,
-
-    /// Rerun each scenario with a crash at each write, and require the same final state; always uses seed 1
-    #[arg(long, hide = true, env = "KFLARE_CRASHES", value_parser = BoolishValueParser::new(), conflicts_with = "cluster")]
-    pub crashes: bool,
-
-    /// Run only scenarios whose path contains this text
-    #[arg(long, hide = true, value_name = "PART")]
-    pub only: Option<String>,
 
     /// Print only the result of each scenario, without its transcript
     #[arg(long, short, env = "KFLARE_QUIET", value_parser = BoolishValueParser::new())]
@@ -303,29 +196,3 @@ simulated, so hours take milliseconds. The same seed gives the same run. See doc
 Examples:
   kflare sandbox run scenarios/dns_record/ttl_drift.txt
   kflare sandbox run scenarios --quiet";
-
-const BENCH_EXAMPLES: &str = "\
-Memory and CPU time are those of a separate process. Exits with 1 if a target is MISSED or a time target is LATE.
-
-Examples:
-  kflare sandbox bench
-  kflare sandbox bench idle create
-  kflare sandbox bench curve --sizes 10,100 -o json";
-
-const SEED_EXAMPLES: &str = "\
-The same seed gives the same run, request by request. A failing run is minimized and printed as a scenario. Exits
-with 1 if a seed has a safety failure, or if more seeds fail than --tolerate allows.
-
-Examples:
-  kflare sandbox sim --seeds 200
-  kflare sandbox sim --seed 4711 --seeds 1";
-
-const LOAD_EXAMPLES: &str = "\
-Runs four fault phases in sequence: 5% of requests fail while the records are created, Cloudflare blocks requests for
-five minutes, Cloudflare is down for an hour, and the API server restarts. Some records are edited in each phase. Time
-is simulated, so hours take about a minute; use a release build. After each phase, prints the recovery time and the
-memory use of the process, including both simulated APIs. Exits with 1 if a guarantee is violated.
-
-Examples:
-  kflare sandbox load
-  kflare sandbox load --records 1000";

@@ -8,14 +8,12 @@ mod arguments;
 mod copied;
 mod inventory;
 mod kubeconfig;
-mod load;
 mod products;
 mod registration;
 mod reporter;
 mod row;
-mod scenarios;
+pub mod scenarios;
 mod screen;
-mod seeds;
 pub(crate) mod session;
 mod setup;
 mod stand_ins;
@@ -23,21 +21,14 @@ mod summary;
 mod unread;
 mod welcome;
 
-use std::cell::RefCell;
-use std::io::{self, Write};
 use std::process::ExitCode;
 
 use anyhow::Context;
-use harness::bench;
 use operator::telemetry::log;
 use serde_json::Value;
 
-pub use self::arguments::{
-    BenchArguments, LoadArguments, PlanName, SandboxArguments, SandboxCommand, ScenarioArguments,
-    SeedArguments, ServeArguments,
-};
+pub use self::arguments::{PlanName, SandboxArguments, SandboxCommand, ScenarioArguments, ServeArguments};
 pub use self::reporter::Output;
-use crate::output::{Progress, format};
 
 /// Parses the objects in the text of a manifest file.
 ///
@@ -46,6 +37,11 @@ use crate::output::{Progress, format};
 pub fn objects_of(file: &str, text: &str) -> Result<Vec<Value>, String> {
     let manifests = crate::manifest::parse(file, text).map_err(|error| error.to_string())?;
     Ok(manifests.into_iter().map(|manifest| manifest.object).collect())
+}
+
+/// The objects of the sample manifests, parents first.
+pub fn sample_objects() -> anyhow::Result<Vec<Value>> {
+    Ok(crate::manifest::samples()?.into_iter().map(|sample| sample.object).collect())
 }
 
 /// Returns the host that the simulated edge takes from a Host header, if it is valid.
@@ -58,47 +54,11 @@ pub fn edge_host(header: &str) -> Option<String> {
 /// Fails if the sandbox or the subcommand cannot run.
 pub fn execute(arguments: &SandboxArguments) -> anyhow::Result<ExitCode> {
     match &arguments.command {
-        Some(SandboxCommand::Run(arguments)) => scenarios::execute(arguments),
-        Some(SandboxCommand::Sim(arguments)) => seeds::execute(arguments),
-        Some(SandboxCommand::Load(arguments)) => load::execute(arguments),
-        Some(SandboxCommand::Bench(arguments)) => measure(arguments),
+        Some(SandboxCommand::Run(arguments)) => {
+            scenarios::run(&scenarios::find(&arguments.scenarios)?, arguments)
+        }
         None => serve(&arguments.serve),
     }
-}
-
-/// Runs the benchmarks. Exits with 1 if a target is missed, so that a release can be gated on them.
-fn measure(arguments: &BenchArguments) -> anyhow::Result<ExitCode> {
-    let roles = arguments.roles.as_ref().map(std::fs::read_to_string).transpose();
-    let roles = roles.context("cannot read the file given in --roles")?;
-    let server = match (&arguments.cluster, &roles) {
-        (Some(folder), Some(roles)) => bench::Server::Real { folder, roles },
-        _ => bench::Server::Sandbox,
-    };
-    let sizes: Vec<usize> = arguments.sizes.iter().filter_map(|size| usize::try_from(*size).ok()).collect();
-    let samples = Vec::from_iter(crate::manifest::samples()?.into_iter().map(|sample| sample.object));
-    let progress = Progress::begin("running benchmarks, which takes minutes");
-    let order = bench::BenchOptions {
-        server,
-        rows: &arguments.rows,
-        sizes: &sizes,
-        growth_size: arguments.growth_size,
-        samples: &samples,
-    };
-    let at = RefCell::new("cannot run the benchmarks".to_owned());
-    let table = bench::run(order, &|text| {
-        progress.set_message(|| text.clone());
-        at.replace(text);
-    });
-    drop(progress);
-    let table = table.with_context(|| at.take())?;
-    let text = match arguments.output {
-        Output::Text => table.to_string(),
-        Output::Json => format::json(&table.to_json()),
-        Output::Yaml => format::yaml(&table.to_json())?,
-    };
-    write!(io::stdout().lock(), "{text}").context("cannot write to standard output")?;
-    let is_in_time = arguments.shared_machine || table.all_in_time();
-    Ok(if table.all_met() && is_in_time { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn serve(arguments: &ServeArguments) -> anyhow::Result<ExitCode> {

@@ -30,7 +30,7 @@ async fn twenty_srv_with_a_crash(point: CrashPoint) -> World {
 fn killed_anywhere_between_mark_and_status_each_record_is_made_once() {
     // 20 marks, one batch, 20 claims, 20 statuses.
     let writes = [1, 10, 20, 21, 22, 31, 41, 42, 51, 60];
-    for point in harness::budget::sample(&writes, 4).into_iter().flat_map(|&write| {
+    for point in lab::budget::sample(&writes, 4).into_iter().flat_map(|&write| {
         [CrashSide::Before, CrashSide::After].map(|side| CrashPoint { write, whose: None, side })
     }) {
         let world = simulate(twenty_srv_with_a_crash(point)).unwrap();
@@ -61,7 +61,7 @@ fn one_record_whose_writes_hang_holds_up_neither_the_others_nor_later_edits() {
         }
         world.advance(Duration::from_mins(5)).await;
         assert_eq!(unready(&world, "DNSRecord"), ["\"h250\""]);
-        for ttl in 120..120 + harness::budget::runs(8, 40) {
+        for ttl in 120..120 + lab::budget::runs(8, 40) {
             patch(&world, "h1", &json!({ "ttl": ttl }));
             world.advance(Duration::from_secs(15)).await;
             assert!(world.cloudflare.records(&zone).iter().any(|record| record["ttl"] == ttl), "{ttl}");

@@ -3,16 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use harness::budget;
 use harness::random::Random;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::world::World;
 use kinds::names::ingress::TUNNEL_DOMAIN;
+use lab::budget;
+use lab::simulation::all;
 use sandbox::cloudflare::{Change, ObjectKind};
 use serde_json::{Value, json};
 
 use crate::repository::root;
-use crate::simulation::all;
 
 /// Worlds to run, and their budget; the variable `MOVES` asks for another number.
 const WORLDS: u64 = 150;

@@ -1,11 +1,11 @@
 //! Tests deleting an Ingress's namespace, its IngressClass, its Tunnel and the Tunnel's namespace in every order, with
 //! and without pauses between the deletions.
 
-use harness::budget;
 use harness::scenario::{Failure, Mode, Runner, Script, simulate};
+use lab::budget;
+use lab::simulation::all;
 
 use crate::repository::root;
-use crate::simulation::all;
 
 const SCENE: &str = r#"
 world ingress=classes connector=on

@@ -177,7 +177,7 @@ fn frozen_after(time: Duration) -> usize {
 
 #[test]
 fn a_frozen_leader_writes_nothing_when_it_goes_on() {
-    let moments = (0..11).step_by(if harness::budget::is_lifted() { 1 } else { 5 });
+    let moments = (0..11).step_by(if lab::budget::is_lifted() { 1 } else { 5 });
     let written: Vec<usize> = moments.map(|n| frozen_after(Duration::from_millis(n))).collect();
     assert!(written.contains(&0) && written.iter().any(|writes| *writes > 2 * RECORDS), "{written:?}");
 }

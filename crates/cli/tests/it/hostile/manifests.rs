@@ -19,8 +19,7 @@ fn annotated(key: &str, value: &str) -> Value {
 fn annotations_of_any_text_are_read_or_told_in_a_harmless_line() {
     let long = "x".repeat(ANNOTATION);
     let nested = format!("{{\"until\": {}1{}}}", "[".repeat(10_000), "]".repeat(10_000));
-    for key in harness::budget::sample(kinds::names::ANNOTATIONS, kinds::names::ANNOTATIONS.len().div_ceil(4))
-    {
+    for key in lab::budget::sample(kinds::names::ANNOTATIONS, kinds::names::ANNOTATIONS.len().div_ceil(4)) {
         for (at, value) in [STEERING, &long, &nested].into_iter().enumerate() {
             let format = if at == 0 { Format::Text } else { Format::Json };
             let (taken, shown) = watched(format, &[zone(), annotated(key, value)], |transport| transport);

@@ -26,7 +26,7 @@ fn every_page_with_manifests_is_in_a_walk() {
 
 #[test]
 fn the_guides_work_in_one_cluster_and_can_be_undone() {
-    let failures = crate::simulation::all(&Walk::all(), |walk| {
+    let failures = lab::simulation::all(&Walk::all(), |walk| {
         let problems = simulate(Box::pin(problems_of(walk))).unwrap();
         problems.iter().map(|problem| format!("{}: {problem}", walk.setup.name)).collect()
     });

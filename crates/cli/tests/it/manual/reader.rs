@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use harness::checker::visitors;
 use harness::scenario::{Mode, Runner};
-use harness::simulation::checker::{self, visitors};
 use harness::world::{Connectors, World};
 use kinds::json::as_text;
 use kinds::names;
+use lab::simulation::checker;
 use serde_json::{Value, json};
 
 use super::walk::{Guide, Wait, Walk};

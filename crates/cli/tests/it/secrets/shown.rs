@@ -173,18 +173,7 @@ fn is_nowhere(case: &str, said: &[(String, String)]) {
 
 #[test]
 fn help_shows_nothing_of_the_environment() {
-    let commands = [
-        "",
-        "sandbox",
-        "sandbox run",
-        "sandbox sim",
-        "sandbox bench",
-        "run",
-        "plan",
-        "uninstall",
-        "crds",
-        "completions",
-    ];
+    let commands = ["", "sandbox", "sandbox run", "run", "plan", "uninstall", "crds", "completions"];
     let lines: Vec<String> = commands
         .iter()
         .flat_map(|command| ["-h", "--help"].map(|flag| format!("{command} {flag}")))

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use harness::budget;
 use harness::scenario::simulate;
 use harness::world::{Options, SECRET_NAMESPACE, TUNNEL, World};
+use lab::budget;
 use serde_json::{Value, json};
 
 use super::{Situation, situations};

@@ -10,11 +10,10 @@ use harness::scenario::simulate;
 use harness::world::{ACCOUNT_ID, Options, SECRET_NAMESPACE, TUNNEL, World};
 use k8s_openapi::ByteString;
 use kinds::names::ingress as names;
+use lab::simulation::all;
 use sandbox::cloudflare::Plan;
 use serde::Deserialize;
 use serde_json::{Value, json};
-
-use crate::simulation::all;
 
 /// What stood in the cluster and in Cloudflare when the old controller had come to rest. Recorded from it.
 #[derive(Deserialize)]

@@ -41,23 +41,23 @@ pub(crate) struct Controller {
 
 /// A path or the default backend of an Ingress.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct IngressPath<'i> {
-    pub(crate) ingress: &'i Value,
+pub struct IngressPath<'i> {
+    pub ingress: &'i Value,
     /// Empty for every host.
-    pub(crate) host: &'i str,
-    pub(crate) path: &'i str,
+    pub host: &'i str,
+    pub path: &'i str,
     /// Empty for a default backend.
-    pub(crate) path_type: &'i str,
+    pub path_type: &'i str,
     backend: &'i Value,
 }
 
 /// The way of a request through a controller.
 #[derive(Debug)]
-pub(crate) struct Passage {
+pub struct Passage {
     /// The controller's own Service.
     pub(crate) service: ServicePort,
     /// The namespace and name of the Ingress that it has chosen.
-    pub(crate) ingress: Option<(String, String)>,
+    pub ingress: Option<(String, String)>,
 }
 
 impl Controller {
@@ -136,7 +136,7 @@ impl Controller {
 
 impl<'i> IngressPath<'i> {
     /// The paths of an Ingress's rules.
-    pub(crate) fn all(ingress: &'i Value) -> impl Iterator<Item = Self> {
+    pub fn all(ingress: &'i Value) -> impl Iterator<Item = Self> {
         items(&ingress["spec"], "rules").iter().flat_map(move |rule| {
             items(&rule["http"], "paths").iter().map(move |entry| Self {
                 ingress,
@@ -158,7 +158,7 @@ impl<'i> IngressPath<'i> {
     }
 
     /// Returns its Service, if that exists and has the port.
-    pub(crate) fn service(&self, kubernetes: &dyn Objects) -> Option<ServicePort> {
+    pub fn service(&self, kubernetes: &dyn Objects) -> Option<ServicePort> {
         let (namespace, named) = (text(&self.ingress["metadata"], "namespace"), &self.backend["service"]);
         let service = kubernetes.get("Service", Some(namespace), text(named, "name"))?;
         let is_named = |port: &&Value| match named["port"].get("name") {

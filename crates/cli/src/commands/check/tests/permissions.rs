@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
-use harness::simulation::in_order;
 use kindgen::Project;
 use kindgen::promises::{Check as Promise, Checklist, exemption};
 use kindgen::table::Table;
+use lab::budget;
+use lab::simulation::in_order;
 use sandbox::cloudflare::Scope;
 use serde_json::Value;
 

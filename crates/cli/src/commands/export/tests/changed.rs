@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use harness::budget;
 use harness::world::SECRET_NAMESPACE;
 use kinds::{Key, Kind, names};
+use lab::budget;
 use operator::cache::object::difference;
 use sandbox::cloudflare::{Permission, Token};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use harness::budget;
 use harness::random::Random;
+use lab::budget;
 
 use super::fill::{Filler, SECRET};
 use super::*;

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
-use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
-use harness::simulation::draw;
 use harness::world::{DefaultTunnelFlags, TUNNEL};
+use lab::budget;
+use lab::simulation::draw;
 use plan::MemberId;
 use plan::model::request::is_placeholder_id;
 use plan::predict::placeholder_id;

@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use bytes::Bytes;
-use harness::budget;
 use http::{Request, Response, Uri};
 use kinds::names;
 use kube::client::Body;
+use lab::budget;
 use sandbox::fault::{Fault, Target};
 use serde_json::json;
 use tower::util::BoxCloneSyncService;

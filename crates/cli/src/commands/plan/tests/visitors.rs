@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use expect_test::expect;
-use harness::budget;
 use harness::edge::{Edge, Entry};
+use lab::budget;
 use operator::preview::Visitors;
 use plan::trace::Effect;
 use sandbox::fault::{Fault, Target};

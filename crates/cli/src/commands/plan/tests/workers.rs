@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use expect_test::expect;
-use harness::budget;
+use lab::budget;
 use serde_json::{Value, json};
 
 use super::output::account;

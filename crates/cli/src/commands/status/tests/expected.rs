@@ -1,6 +1,6 @@
 //! Holds the mark, the metrics, `kflare check` and the sandbox's edge against each other, with the host check running.
 
-use harness::simulation::checker::visitors::{Verdicts, compare};
+use harness::checker::visitors::{Verdicts, compare};
 
 use super::visitors::series;
 use super::*;

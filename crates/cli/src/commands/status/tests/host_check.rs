@@ -4,8 +4,8 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
+use harness::checker::visitors::{Verdicts, compare};
 use harness::scenario::Runner;
-use harness::simulation::checker::visitors::{Verdicts, compare};
 
 use super::visitors::series;
 use super::*;

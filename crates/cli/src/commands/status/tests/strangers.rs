@@ -1,7 +1,7 @@
 //! Tests that the Warning, the trace, the plan and the edge agree on who is a stranger.
 
+use harness::checker::visitors::Verdicts;
 use harness::edge::Edge;
-use harness::simulation::checker::visitors::Verdicts;
 use plan::trace::Entry::{Anybody, Login, Public};
 
 use super::*;

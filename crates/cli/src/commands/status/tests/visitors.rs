@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use harness::simulation::checker::visitors::{Verdicts, compare};
+use harness::checker::visitors::{Verdicts, compare};
 use plan::trace::declared::Declared;
 use plan::trace::{Entry, ResourceFacts, Summary};
 use serde_json::Value;
@@ -42,7 +42,7 @@ fn tell(stories: Vec<Story>) {
             assert_eq!(failures == 0, story.passes, "{context}");
             assert_eq!(compare(world, world, &Verdicts::of_operator(world)), [""; 0], "{context}");
             assert_eq!(compare(world, world, &verdicts(world).await.unwrap()), [""; 0], "{context}");
-            if harness::budget::is_lifted() || index % 4 == 0 {
+            if lab::budget::is_lifted() || index % 4 == 0 {
                 planted_faults_are_found(world, &host, &story);
                 nonsense_changes_no_verdict(world, story.name).await;
             }

@@ -1,0 +1,4 @@
+//! The fault sweep: every fault at every route.
+
+mod requests;
+mod sweep;
