@@ -64,10 +64,9 @@ mod tests;
 pub use decide::lifecycle::resume_updates;
 pub use decide::stage::decide;
 pub use model::{
-    Act, CredId, Decision, Event, FieldDiff, Hold, Lookup, Member, MemberId, Memory, Observed, Outcome,
-    Patch, Proof, Read, ReadResponse, Reply, Request, RouteKey, Snapshot, UnitKey, Write, can_be_id,
+    Act, CredId, Decision, Event, FieldDiff, Hold, Lookup, Member, MemberId, Memory, NextCheck, Observed,
+    Outcome, Patch, Proof, Read, ReadResponse, Reply, Request, RouteKey, Snapshot, UnitKey, Write, can_be_id,
 };
-pub use next_check::NextCheck;
 pub use observe::absorb::absorb;
 pub use observe::read::{fold, fold_registry, is_guard_read, reads};
 pub use predict::predict;

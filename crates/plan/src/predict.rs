@@ -6,18 +6,16 @@
 use std::borrow::Cow;
 
 use json_patch::merge;
+use kinds::Resource;
 use kinds::resource::Meta;
-use kinds::{Key, Resource};
 use serde_json::Value;
 
-use crate::model::{Act, MemberId, Outcome, Part, Patch, Reply, Request, STAND_IN, Snapshot, Target, Verb};
+use crate::model::placeholder::{PART, STAND_IN, placeholder_id};
+use crate::model::{Act, Outcome, Part, Patch, Reply, Request, Snapshot, Target, Verb};
 use crate::shape;
 
 /// The text shown in place of a value that is known only after the write is sent.
 pub const KNOWN_AFTER_APPLY: &str = "(known after apply)";
-
-/// Separates the parts of a placeholder ID. Kubernetes kinds and names cannot contain this character.
-const PART: char = '~';
 
 /// The number of parts after the prefix: kind, namespace and name.
 const PARTS: usize = 3;
@@ -25,13 +23,6 @@ const PARTS: usize = 3;
 /// The suffix that each predicted write appends to an object's `resourceVersion`. Caches treat a non-numeric version as
 /// newer.
 const LATER: char = '+';
-
-/// Returns a placeholder for the Cloudflare ID or Kubernetes UID of the object that a member creates.
-#[must_use]
-pub fn placeholder_id(member: &MemberId) -> String {
-    let Key { namespace, name } = &member.key;
-    format!("{STAND_IN}{}{PART}{namespace}{PART}{name}{PART}", member.kind)
-}
 
 /// Prepares text for display by replacing each placeholder ID with [`KNOWN_AFTER_APPLY`].
 #[must_use]

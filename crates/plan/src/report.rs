@@ -17,11 +17,12 @@ use crate::decide::stage::steps;
 use crate::decide::{account, held_deletion};
 use crate::model::conditions::{finding_condition, set_condition, set_conditions, transition_time};
 use crate::model::finding::{self, Remark};
+use crate::model::next_check::NextCheck;
 use crate::model::{
     Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, followed, gitops,
     lag, policy, secret_content, shortened,
 };
-use crate::next_check::{NextCheck, next};
+use crate::next_check::next;
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{issued_secret, keeping, protection, registration, stored_form, successor};
 use crate::{limits, remarks, shape};

@@ -10,7 +10,7 @@ use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::cache::object::{self, Object};
 use operator::preview::{Extent, RoutingObjects};
-use plan::predict::placeholder_id;
+use plan::model::placeholder::placeholder_id;
 use plan::routing::model::{Objects, Role, RoutingConfig, SERVICE, Selection, Watched};
 use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, REFERENCE_GRANT};
 use plan::routing::source::ingress::INGRESS_CLASS;

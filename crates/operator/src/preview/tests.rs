@@ -170,7 +170,7 @@ fn what_was_made_changed_and_deleted_is_in_the_next_list() {
     let expected = vec![
         json!({"id": "changed", "ttl": 2}),
         json!({"id": "other"}),
-        json!({"id": plan::predict::placeholder_id(&member()), "name": "made"}),
+        json!({"id": plan::model::placeholder::placeholder_id(&member()), "name": "made"}),
     ];
     assert_eq!(
         overlay.corrected(&snapshot, &read(ReadTarget::List, "/zones"), list),

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::{MemberId, NextCheck, UnitKey};
+use plan::model::next_check::NextCheck;
+use plan::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 use crate::timings::Timings;

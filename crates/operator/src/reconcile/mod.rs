@@ -37,10 +37,9 @@ use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
 use plan::model::act::Target;
+use plan::model::next_check::NextCheck;
 use plan::model::snapshot::{Credential, Member, Snapshot};
-use plan::{
-    Act, Decision, Hold, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey,
-};
+use plan::{Act, Decision, Hold, MemberId, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey};
 use tokio::time::Instant;
 
 use self::calls::Call;

@@ -5,8 +5,9 @@
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
+use plan::model::next_check::NextCheck;
 use plan::model::snapshot::{Credential, Member, ReadFault, Snapshot};
-use plan::{Act, CredId, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request};
+use plan::{Act, CredId, MemberId, Outcome, Read, ReadResponse, Reply, Report, Request};
 
 use crate::credentials::rejected::TokenVerdict;
 

@@ -12,7 +12,7 @@ pub mod predecessor;
 mod tests;
 
 use cf_api::budget::Class;
-use plan::NextCheck;
+use plan::model::next_check::NextCheck;
 use plan::model::{MemberId, Projection, UnitKey};
 use plan::routing::reconcile::{NextStep, Reconcile, postponement};
 

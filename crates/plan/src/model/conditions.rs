@@ -53,3 +53,8 @@ pub(crate) fn finding_condition(old: &Resource, remark: Remark, message: &str, n
         "lastTransitionTime": transition_time(old, names::FINDING_CONDITION, "True", now),
     })
 }
+
+/// Whether a Tunnel's deletion waits for nothing but its cloudflared.
+pub(crate) fn waits_for_connector(tunnel: &Resource) -> bool {
+    tunnel.condition_of(names::AWAITING_CONNECTOR).is_some()
+}

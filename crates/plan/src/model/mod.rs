@@ -34,9 +34,11 @@ pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
 pub mod namespace_owner;
+pub mod next_check;
 mod overlap;
 pub mod path;
 pub mod phase;
+pub mod placeholder;
 pub mod policy;
 pub mod private_network;
 pub mod progress;
@@ -84,15 +86,16 @@ pub use self::kept_objects::{KeptObject, KeptObjects};
 pub(crate) use self::lag::recently_written;
 pub use self::message::{Event, listed, shortened};
 pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds, hidden_without_permission};
+pub use self::next_check::NextCheck;
 pub use self::phase::{EntryPoint, ListedRule, Phase};
+pub(crate) use self::placeholder::STAND_IN;
+pub use self::placeholder::is_placeholder_id;
 pub(crate) use self::policy::is_guarded;
 pub use self::policy::{Adoption, Deletion, OBSERVE};
 pub(crate) use self::progress::{End, Intent, OneTimeSecret, Upkeep};
 pub use self::read::{Read, ReadResponse, ReadTarget, unexpected_response};
-pub(crate) use self::request::{
-    STAND_IN, full_key, is_below, is_id_of, loose_key, reading_context, unusable_id,
-};
-pub use self::request::{can_be_id, is_placeholder_id};
+pub use self::request::can_be_id;
+pub(crate) use self::request::{full_key, is_below, is_id_of, loose_key, reading_context, unusable_id};
 pub use self::route_key::RouteKey;
 pub use self::settings::Settings;
 pub use self::snapshot::{

@@ -9,18 +9,9 @@ use serde_json::Value;
 use super::context::{self, Context, Teardown};
 use super::create_intent::render_key;
 use super::hold::Hold;
+use super::placeholder::is_placeholder_id;
 use super::secret_content;
 use super::snapshot::Member;
-
-/// The prefix of every placeholder ID in a dry run. Placeholder IDs contain only RFC 3986 unreserved characters, so URL
-/// encoding leaves them unchanged and they can be found in any text.
-pub(crate) const STAND_IN: &str = "known-after-apply~";
-
-/// Returns true for a placeholder ID from a dry run. No object with such an ID exists.
-#[must_use]
-pub fn is_placeholder_id(id: &str) -> bool {
-    id.starts_with(STAND_IN)
-}
 
 /// Returns true if `text` can be a Cloudflare ID: a dry-run placeholder, or letters, digits, `-` and `_` with at least
 /// one digit. A plain word could address another route (`/dns_records/export`), and dots could change the path.

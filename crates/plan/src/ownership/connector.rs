@@ -2,7 +2,7 @@
 //! survives a restart.
 
 use jiff::Timestamp;
-use kinds::{Reason, Resource, names};
+use kinds::{Reason, names};
 
 use crate::limits;
 use crate::model::{Hold, Member, Obstacle};
@@ -12,11 +12,6 @@ pub(crate) fn ensure_stopped(member: &Member) -> Result<(), Hold> {
     let Some(deployment) = &member.connector else { return Ok(()) };
     let message = format!("waiting for cloudflared to stop: Deployment {deployment}");
     Err(Hold { awaits_connector: true, obstacle: Obstacle::Temporary, ..Hold::new(Reason::InUse, message) })
-}
-
-/// Whether a Tunnel's deletion waits for nothing but its cloudflared.
-pub(crate) fn waits_for_connector(tunnel: &Resource) -> bool {
-    tunnel.condition_of(names::AWAITING_CONNECTOR).is_some()
 }
 
 /// Adapts the wait of a tunnel that is connected, if the connections may be those of Pods that kflare has just removed.

@@ -14,9 +14,10 @@ use kinds::{Key, Reason, names};
 use serde_json::{Value, json};
 
 use crate::model::api_error::hold_from_token_read;
+use crate::model::placeholder::is_placeholder_id;
 use crate::model::{
     ExistingSecret, HIDDEN, Hold, Lookup, Member, Observed, Patch, ReadFault, ReadResponse, Snapshot, Step,
-    Target, Verb, Write, gitops, is_placeholder_id, namespace_owner, policy, unexpected_response,
+    Target, Verb, Write, gitops, namespace_owner, policy, unexpected_response,
 };
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::only_copy;

@@ -5,7 +5,7 @@
 
 mod driver;
 pub mod inventory;
-mod object;
+pub(crate) mod object;
 mod publisher;
 mod reading;
 mod ruleset;

@@ -8,9 +8,9 @@ use kinds::{Key, Resource};
 use serde_json::{Value, json};
 
 use crate::model::act::{Act, CredId, FieldDiff, Outcome, Part, Patch, Proof, Reply, Request, Target, Write};
-use crate::model::request::is_placeholder_id;
+use crate::model::placeholder::{is_placeholder_id, placeholder_id};
 use crate::model::snapshot::{Lookup, Member, Observed, SecretMetadata, Snapshot};
-use crate::predict::{self, KNOWN_AFTER_APPLY, placeholder_id, predict, shown, shown_value};
+use crate::predict::{self, KNOWN_AFTER_APPLY, predict, shown, shown_value};
 use crate::{MemberId, UnitKey};
 
 const ID: &str = "0000000000000000000000000000000a";

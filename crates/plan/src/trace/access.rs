@@ -32,16 +32,14 @@ impl Access {
             Self::Unknown => "unknown",
         }
     }
-}
 
-impl Entry {
     /// The label of a path with this entry, unless some visitors bypass its login.
-    pub(super) const fn access(self) -> Access {
-        match self {
-            Self::Public => Access::Public,
-            Self::Anybody => Access::Partial,
-            Self::Unknown => Access::Unknown,
-            Self::Login | Self::Nobody => Access::Protected,
+    pub(super) const fn of(entry: Entry) -> Self {
+        match entry {
+            Entry::Public => Self::Public,
+            Entry::Anybody => Self::Partial,
+            Entry::Unknown => Self::Unknown,
+            Entry::Login | Entry::Nobody => Self::Protected,
         }
     }
 }

@@ -8,7 +8,7 @@ use super::way::{Instead, Through, Way};
 use crate::model::finding::Step;
 
 fn link(balancer: &Balancer, health: Health) -> Link {
-    Link { name: balancer.id.key.to_string(), ..Step::Balancer.link_of(&balancer.id, health) }
+    Link { name: balancer.id.key.to_string(), ..Link::of(Step::Balancer, &balancer.id, health) }
 }
 
 /// Returns the link of a load balancer that leaves the host to its records, if it has any. `all` are those of the host.
@@ -103,7 +103,7 @@ pub(super) fn way(
     way.tunnels.sort_by_key(|through| (through.instead.is_some(), !has_rules(through)));
     if way.tunnels.is_empty() {
         let name = if way.advice.is_empty() { "outside this cluster" } else { "unknown" };
-        way.origin = Some(Step::Origin.link(name, Health::UNCHECKED));
+        way.origin = Some(Link::new(Step::Origin, name, Health::UNCHECKED));
     }
     way
 }

@@ -107,7 +107,7 @@ mod tests {
             let (object, mut causes) =
                 (MemberId { kind, key: Key::new("default", "web") }, Causes::new("host"));
             for reason in found {
-                let link = Step::Route.link_of(&object, Health::down(reason, ""));
+                let link = Link::of(Step::Route, &object, Health::down(reason, ""));
                 causes.add_in_order(CauseOrder::of(&link, reason), &object, reason, "");
             }
             assert_eq!(

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::{Reason, names};
 
+use super::access::Access;
 use super::causes::is_shared;
 use super::facts::Facts;
 use super::follow::Follower;
@@ -86,7 +87,7 @@ fn differences(facts: &Facts, host: &str, declared: &Trace, actual: &Trace) -> V
     };
     let is_certain = actual.entry != Entry::Unknown
         && (actual.entry < Entry::Login
-            || actual.own_access() == actual.entry.access()
+            || actual.own_access() == Access::of(actual.entry)
             || host.starts_with('*'));
     let entry = (actual.entry != declared.entry && is_certain).then_some(actual.entry);
     let mut all = Vec::new();

@@ -100,9 +100,11 @@ impl Customer {
         let health = if has_rule { State::Warning } else { State::Unchecked }.because(fix);
         let unread =
             facts.unknown(&[kinds::names::routing::SETTINGS_KIND, kinds::names::routing::RECORD_KIND]);
-        let links =
-            vec![Step::Zone.link("", Health::UNCHECKED), Step::DNS.link(&name, health.or_worse(unread))];
-        Way { links, origin: Some(Step::Origin.link(name, Health::UNCHECKED)), ..Way::default() }
+        let links = vec![
+            Link::new(Step::Zone, "", Health::UNCHECKED),
+            Link::new(Step::DNS, &name, health.or_worse(unread)),
+        ];
+        Way { links, origin: Some(Link::new(Step::Origin, name, Health::UNCHECKED)), ..Way::default() }
     }
 
     /// Puts the CustomHostname in front of the way of its origin.

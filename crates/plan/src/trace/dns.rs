@@ -53,7 +53,7 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
         let domains = kinds::KINDS.iter().filter(|kind| is_custom_domain(kind)).map(|kind| kind.name);
         let unknown =
             facts.unknown(&Vec::from_iter(domains.chain([RECORD_KIND, BALANCER_KIND, CUSTOM_HOSTNAME_KIND])));
-        way.links.extend(unknown.map(|health| Step::DNS.link("other records", health)));
+        way.links.extend(unknown.map(|health| Link::new(Step::DNS, "other records", health)));
     }
     let (zone, is_active) = zone::link(facts, host, named, &reported, &way);
     let certificate = zone::declared_certificate(facts, host, named, &reported, &way);
@@ -107,24 +107,28 @@ fn add_clusters(way: &mut Way, reported: &Reported<'_>) {
             _ => State::Warning.because(&state.message),
         };
         let is_elsewhere = matches!(state.finding.impact, Impact::Elsewhere | Impact::Error);
-        way.links
-            .push(Step::Cluster.link(if is_elsewhere { "another cluster" } else { "this cluster" }, health));
+        way.links.push(Link::new(
+            Step::Cluster,
+            if is_elsewhere { "another cluster" } else { "this cluster" },
+            health,
+        ));
         way.standby_problem = (!is_ready).then(|| state.message.clone());
         for through in &mut way.tunnels {
             through.instead = is_elsewhere.then_some(Instead::Cluster);
         }
     }
     if reported.is_served_by_other_connector() {
-        way.links.push(
-            Step::Cluster
-                .link("another cluster", State::Ok.because("it serves the host through this tunnel")),
-        );
+        way.links.push(Link::new(
+            Step::Cluster,
+            "another cluster",
+            State::Ok.because("it serves the host through this tunnel"),
+        ));
         for through in &mut way.tunnels {
             through.instead = Some(Instead::Connector);
         }
     }
     if let Some(waiting) = reported.warnings.iter().find(|warning| warning.reason == Reason::Standby) {
-        way.links.push(Step::Cluster.link("standby", State::Warning.because(&waiting.message)));
+        way.links.push(Link::new(Step::Cluster, "standby", State::Warning.because(&waiting.message)));
     }
 }
 
@@ -175,7 +179,7 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
         let confirmed = if is_confirmed { Health::OK } else { State::Unchecked.because(unconfirmed) };
         let health =
             reported.with(Reason::DNSRecordConflict).or(facts.unknown(&[EVENT])).unwrap_or(confirmed);
-        way.links.push(Step::DNS.link("CNAME to the tunnel", health));
+        way.links.push(Link::new(Step::DNS, "CNAME to the tunnel", health));
         way.is_proxied = facts.held(&route.id).is_none().then_some(true);
         // A route with a Warning about one host never gets in sync, but its other hosts have been judged, unless a call failed.
         let reports = facts.routes.get(&route.id).map_or(&[][..], |route| route.reports.all());
@@ -187,15 +191,18 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
     add_publications(facts, host, named, &mut way);
     add_domains(named, &mut way);
     for record in beside {
-        way.links
-            .push(Step::DNS.link(&record.id, record.health.clone().at_most_warning("it is not written; ")));
+        way.links.push(Link::new(
+            Step::DNS,
+            &record.id,
+            record.health.clone().at_most_warning("it is not written; "),
+        ));
     }
     if way.links.is_empty() {
         let routes = SOURCES.iter().flat_map(|source| [source.route.kind, source.class.kind]);
         way.links.push(
             match facts.unknown(&Vec::from_iter([RECORD_KIND, PUBLISHER_KIND].into_iter().chain(routes))) {
-                Some(unknown) => Step::DNS.link("records", unknown),
-                None => Step::DNS.link("no record in this cluster", without_record(facts, host, named)),
+                Some(unknown) => Link::new(Step::DNS, "records", unknown),
+                None => Link::new(Step::DNS, "no record in this cluster", without_record(facts, host, named)),
             },
         );
         let rule = facts.covering(host).find_map(|(_, named)| named.rules.first());
@@ -236,12 +243,12 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
             way.tunnels.extend(tunnel.map(|tunnel| Through { instead, ..Through::only(tunnel) }));
         }
         if let Some(standby) = &record.standby {
-            way.links.push(Step::Cluster.link("another cluster", standby.health.clone()));
+            way.links.push(Link::new(Step::Cluster, "another cluster", standby.health.clone()));
             way.standby_problem = standby.has_problem.then(|| standby.health.message.clone());
         }
     }
     let contents = Vec::from_iter(records.iter().map(|record| record.content.as_str()));
-    way.origin = Some(Step::Origin.link(contents.join(", "), origin));
+    way.origin = Some(Link::new(Step::Origin, contents.join(", "), origin));
     way.is_unconfirmed = records.iter().all(|record| record.standing == Standing::Waiting);
     way
 }
@@ -250,7 +257,7 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
     if record.standing != Standing::InSync {
         // The object that asks for the host is the record only if the problem is its own.
         let object = record.health.outage.map(|_| record.id.clone());
-        return Link { object, ..Step::DNS.link(&record.id, record.health.clone()) };
+        return Link { object, ..Link::new(Step::DNS, &record.id, record.health.clone()) };
     }
     let is_served = named.rules.iter().any(|rule| Some(&rule.tunnel) == tunnel);
     let passed = if is_served { None } else { named.rules.iter().find_map(|rule| rule.route.as_ref()) };
@@ -265,7 +272,7 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
     };
     // The link of the cluster has the message of a standby.
     let remark = record.standby.is_none().then(|| record.health.clone());
-    Link { object: passed.cloned(), ..Step::DNS.link(&record.id, health.or_worse(remark)) }
+    Link { object: passed.cloned(), ..Link::new(Step::DNS, &record.id, health.or_worse(remark)) }
 }
 
 /// Judges a record that sends its host past the tunnel of a route. Visitors get the record's target, and no error.
@@ -292,7 +299,7 @@ fn through_alias(facts: &Facts, host: &str, named: &HostFacts) -> Option<Way> {
     }
     way.links.insert(
         0,
-        Step::DNS.link(&record.id, State::Ok.because("proxied").or_worse([record.health.clone()])),
+        Link::new(Step::DNS, &record.id, State::Ok.because("proxied").or_worse([record.health.clone()])),
     );
     Some(Way { is_proxied: Some(true), asked_by: Some(record.id.clone()), ..way })
 }
@@ -335,7 +342,7 @@ fn add_publications(facts: &Facts, host: &str, named: &HostFacts, way: &mut Way)
     );
     if !way.links.is_empty() {
         let name = if targets.is_empty() { "unknown".to_owned() } else { Vec::from_iter(targets).join(", ") };
-        way.origin = Some(Step::Origin.link(name, Health::UNCHECKED));
+        way.origin = Some(Link::new(Step::Origin, name, Health::UNCHECKED));
     }
 }
 
@@ -346,7 +353,7 @@ fn add_domains(named: &HostFacts, way: &mut Way) {
         let (mut link, is_ok) = (domain.link.clone(), domain.link.health.state == State::Ok);
         if way.links.is_empty() && domain.has_record {
             let health = if is_ok { Health::OK } else { Health::UNCHECKED };
-            way.links.push(Step::DNS.link("record of the custom domain", health));
+            way.links.push(Link::new(Step::DNS, "record of the custom domain", health));
             way.is_proxied = is_ok.then_some(true);
         } else if !way.links.is_empty() && !is_ok && (domain.has_record || !way.tunnels.is_empty()) {
             link.step = Step::DNS;

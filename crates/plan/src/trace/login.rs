@@ -155,7 +155,7 @@ fn of_coverage(context: &Context<'_, '_>, coverage: Coverage<'_>) -> Login {
         application.health.clone().or_worse(others.into_iter().flatten())
     };
     match coverage {
-        Coverage::Unread(health) => Login::unknown(Step::Access.link("applications", health)),
+        Coverage::Unread(health) => Login::unknown(Link::new(Step::Access, "applications", health)),
         Coverage::NoApplication => {
             // The application may have been made in the dashboard.
             let why = "cloudflared answers 403 without an Access token, and no application in this cluster covers the path";
@@ -164,21 +164,23 @@ fn of_coverage(context: &Context<'_, '_>, coverage: Coverage<'_>) -> Login {
             match closed.or(context.audiences.map(|_| State::Warning.because(why))) {
                 // The requests go to another record's target, so the rule keeps nobody out.
                 Some(problem) if is_diverted => {
-                    Login { link: Some(Step::Access.link("no application", problem)), ..Login::PUBLIC }
+                    Login { link: Some(Link::new(Step::Access, "no application", problem)), ..Login::PUBLIC }
                 }
-                Some(problem) => Login::unknown(Step::Access.link("no application", problem)),
+                Some(problem) => Login::unknown(Link::new(Step::Access, "no application", problem)),
                 None => Login::PUBLIC,
             }
         }
         Coverage::Overlap(worst) => {
             let overlap =
                 State::Warning.because("another application covers the path too, and may take precedence");
-            Login::unknown(
-                Step::Access.link(&worst.id, worst.health.clone().or_worse([overlap]).or_worse(closed)),
-            )
+            Login::unknown(Link::new(
+                Step::Access,
+                &worst.id,
+                worst.health.clone().or_worse([overlap]).or_worse(closed),
+            ))
         }
         Coverage::NotInSync(application) => {
-            let mut login = Login::unknown(Step::Access.link(&application.id, health_of(application)));
+            let mut login = Login::unknown(Link::new(Step::Access, &application.id, health_of(application)));
             // Only cloudflared's check keeps strangers out while the application does not exist.
             if application.health.state == State::Broken && context.audiences.is_none() {
                 login.bypassed = Some((
@@ -290,7 +292,7 @@ pub(super) fn of_admission(
         let state = if admission.entry == Entry::Unknown { State::Unchecked } else { State::Ok };
         health = state.because(remark);
     }
-    Login { link: Some(Step::Access.link(&application.id, health)), ..login }
+    Login { link: Some(Link::new(Step::Access, &application.id, health)), ..login }
 }
 
 pub(super) const NO_POLICY: &str =
@@ -377,7 +379,7 @@ mod tests {
             (Some(true), Entry::Unknown, false, false, AsItsPoliciesSay),
         ] {
             let admission =
-                Admission { entry, access: entry.access(), why: String::new(), is_open, unmeetable: None };
+                Admission { entry, access: Access::of(entry), why: String::new(), is_open, unmeetable: None };
             assert_eq!(
                 Protection::of(is_proxied, &admission, is_open_on_purpose),
                 expected,

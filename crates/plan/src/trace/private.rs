@@ -56,9 +56,9 @@ pub(super) fn traces(facts: &Facts, name: &str) -> Vec<Trace> {
 fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
     let name = format!("{} for {}", route.id, route.address);
     let health = if route.standby.is_some() { Health::OK } else { route.health.clone() };
-    let mut links = vec![Link { name, ..Step::Route.link_of(&route.id, health) }];
+    let mut links = vec![Link { name, ..Link::of(Step::Route, &route.id, health) }];
     if let Some(standby) = &route.standby {
-        links.push(Step::Cluster.link("another cluster", standby.health.clone()));
+        links.push(Link::new(Step::Cluster, "another cluster", standby.health.clone()));
     } else if let Some(tunnel) = &route.tunnel {
         links.extend([tunnel_link(facts, tunnel), connector_link(facts, tunnel)]);
         // cloudflared resolves the name as it does that of a rule's service.

@@ -119,6 +119,15 @@ pub(super) enum Repair {
 }
 
 impl Link {
+    pub(super) fn new(step: Step, name: impl Display, health: Health) -> Self {
+        Self { step, name: name.to_string(), health, object: None, tunnel: None, found: None }
+    }
+
+    /// The link of an object that asks for the host.
+    pub(super) fn of(step: Step, object: &MemberId, health: Health) -> Self {
+        Self { object: Some(object.clone()), ..Self::new(step, object, health) }
+    }
+
     /// Adds a change that was made in Cloudflare, and that a reconcile undoes.
     pub(super) fn add_change(&mut self, reason: Reason, health: Health) {
         self.add_found(reason, health, Repair::Own);
@@ -147,21 +156,10 @@ impl Link {
 pub(super) fn link_at(links: &mut Vec<Link>, step: Step) -> &mut Link {
     let position = links.iter().position(|link| link.step == step).unwrap_or_else(|| {
         let position = links.iter().position(|link| link.step > step).unwrap_or(links.len());
-        links.insert(position, step.link("in Cloudflare", Health::UNCHECKED));
+        links.insert(position, Link::new(step, "in Cloudflare", Health::UNCHECKED));
         position
     });
     &mut links[position]
-}
-
-impl Step {
-    pub(super) fn link(self, name: impl Display, health: Health) -> Link {
-        Link { step: self, name: name.to_string(), health, object: None, tunnel: None, found: None }
-    }
-
-    /// The link of an object that asks for the host.
-    pub(super) fn link_of(self, object: &MemberId, health: Health) -> Link {
-        Link { object: Some(object.clone()), ..self.link(object, health) }
-    }
 }
 
 /// What a visitor who may enter gets.

@@ -117,16 +117,16 @@ pub(super) fn way(facts: &Facts, host: &str) -> Way {
     let mut way = Way { is_proxied: Some(true), is_site_address: true, ..Way::default() };
     let Some((id, site)) = facts.site_at(host) else {
         let why = "no Worker, Pages project or bucket of this cluster is known to be served there";
-        way.links.push(Step::DNS.link(domain, State::Unchecked.because(why)));
+        way.links.push(Link::new(Step::DNS, domain, State::Unchecked.because(why)));
         return way;
     };
-    way.links.push(Step::DNS.link(domain, Health::OK));
+    way.links.push(Link::new(Step::DNS, domain, Health::OK));
     let name = match id.product {
         _ if site.has_resource() => site.object.to_string(),
         Product::Pages => format!("Pages project {}", id.name),
         Product::Worker | Product::Bucket => format!("Worker {}", id.name),
     };
-    way.origin = Some(Link { name, ..Step::Origin.link_of(&site.object, Health::OK) });
+    way.origin = Some(Link { name, ..Link::of(Step::Origin, &site.object, Health::OK) });
     way.asked_by = Some(site.object.clone());
     way
 }

@@ -272,7 +272,7 @@ impl<'f> Tracer<'f> {
             };
             let is_partial =
                 entry > Entry::Public && (found.is_opening() || self.way.has_deeper_names(self.host));
-            let access = if is_partial { Access::Partial } else { entry.access() };
+            let access = if is_partial { Access::Partial } else { Access::of(entry) };
             (login.entry, login.access, is_seen) = (entry, access, true);
             login.people =
                 if access == Access::Public { People::PUBLIC } else { People::unread(login::UNSEEN) };
@@ -323,7 +323,7 @@ impl<'f> Tracer<'f> {
         if self.actual.as_ref().is_some_and(|actual| actual.is_unresolved) {
             outcome = Outcome::Error;
         }
-        links.extend(self.unread_routes.clone().map(|health| Step::Route.link("other routes", health)));
+        links.extend(self.unread_routes.clone().map(|health| Link::new(Step::Route, "other routes", health)));
         let is_closed = !has_worker && passage.is_closed();
         if is_closed {
             (login.access, login.entry, login.people) = (Access::Protected, Entry::Nobody, People::DENIED);

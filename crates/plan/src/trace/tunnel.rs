@@ -20,13 +20,13 @@ pub fn tunnel_link(facts: &Facts, source: &TunnelSource) -> Link {
     match (facts.tunnels.get(source), source) {
         (Some(tunnel), _) => tunnel.link.clone(),
         (None, TunnelSource::Default | TunnelSource::Previous(_)) => {
-            Step::Tunnel.link("(default tunnel)", Health::UNCHECKED)
+            Link::new(Step::Tunnel, "(default tunnel)", Health::UNCHECKED)
         }
         (None, TunnelSource::Tunnel(key)) => {
             let missing = "it does not exist; create it, or correct the reference";
             let health =
                 facts.unknown(&[TUNNEL_KIND]).unwrap_or(Health::down(Reason::TunnelNotFound, missing));
-            Step::Tunnel.link(key, health)
+            Link::new(Step::Tunnel, key, health)
         }
     }
 }
@@ -42,7 +42,7 @@ pub(super) fn deleted_tunnel() -> Health {
 pub fn connector_link(facts: &Facts, source: &TunnelSource) -> Link {
     match facts.tunnels.get(source) {
         Some(tunnel) => connector_of(facts, tunnel, tunnel.is_connected),
-        None => Step::Connector.link("cloudflared", Health::UNCHECKED),
+        None => Link::new(Step::Connector, "cloudflared", Health::UNCHECKED),
     }
 }
 
@@ -78,7 +78,7 @@ pub(super) fn connector_of(facts: &Facts, tunnel: &Tunnel, is_connected: Option<
         _ => health,
     };
     let tunnel = health.outage.map(|_| tunnel.name.clone());
-    Link { tunnel, ..Step::Connector.link(name, health) }
+    Link { tunnel, ..Link::new(Step::Connector, name, health) }
 }
 
 fn without_deployment(tunnel: &Tunnel) -> Health {
@@ -112,8 +112,10 @@ pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<L
         health = health.or_worse([State::Warning.because(why)]);
     }
     health = health.or_worse(rule.warnings.as_ref().and_then(|warnings| warnings.harmless.clone()));
-    let mut links = vec![Step::Route.link_of(route, health), backend_link(facts, &rule.backend)];
-    links.extend(rule.behind.iter().map(|key| Step::Service.link(key, service_health(facts, key, None))));
+    let mut links = vec![Link::of(Step::Route, route, health), backend_link(facts, &rule.backend)];
+    links.extend(
+        rule.behind.iter().map(|key| Link::new(Step::Service, key, service_health(facts, key, None))),
+    );
     if route.kind == GATEWAY_KIND {
         add_published(facts, rule, route, &mut links);
     }
@@ -140,38 +142,40 @@ fn add_published(facts: &Facts, rule: &Rule, gateway: &MemberId, links: &mut Vec
             health =
                 health.or_worse(lacks_login.map(|notice| notice.judge(&rule.host, true, &notice.message)));
         }
-        links.push(Step::Route.link_of(&published.id, health));
+        links.push(Link::of(Step::Route, &published.id, health));
         let services = published.paths.iter().flat_map(|path| &path.services).map(|(key, _)| key);
         links.extend(BTreeSet::from_iter(services).into_iter().map(|key| Link {
             object: Some(published.id.clone()),
-            ..Step::Service.link(key, service_health(facts, key, None))
+            ..Link::new(Step::Service, key, service_health(facts, key, None))
         }));
     }
 }
 
 pub(super) fn backend_link(facts: &Facts, backend: &Backend) -> Link {
     match backend {
-        Backend::NotFound => Step::Origin.link("HTTP 404", Health::UNCHECKED),
-        Backend::Status(status) => Step::Origin.link(format!("HTTP {status}"), Health::UNCHECKED),
+        Backend::NotFound => Link::new(Step::Origin, "HTTP 404", Health::UNCHECKED),
+        Backend::Status(status) => Link::new(Step::Origin, format!("HTTP {status}"), Health::UNCHECKED),
         Backend::Failing(status, health) => match facts.unknown(&[SERVICE.kind]) {
-            Some(unknown) => Step::Service.link("backend", unknown),
-            None => {
-                Step::Service.link(format!("unavailable, so visitors get {status}"), Health::clone(health))
-            }
+            Some(unknown) => Link::new(Step::Service, "backend", unknown),
+            None => Link::new(
+                Step::Service,
+                format!("unavailable, so visitors get {status}"),
+                Health::clone(health),
+            ),
         },
-        Backend::Closed(health) => Step::Origin.link("HTTP 503", Health::clone(health)),
+        Backend::Closed(health) => Link::new(Step::Origin, "HTTP 503", Health::clone(health)),
         Backend::Service(key, Some(port)) => {
-            Step::Service.link(format!("{key}:{port}"), service_health(facts, key, Some(*port)))
+            Link::new(Step::Service, format!("{key}:{port}"), service_health(facts, key, Some(*port)))
         }
-        Backend::Service(key, None) => Step::Service.link(key, service_health(facts, key, None)),
-        Backend::Outside(address) => Step::Origin.link(address, Health::UNCHECKED),
+        Backend::Service(key, None) => Link::new(Step::Service, key, service_health(facts, key, None)),
+        Backend::Outside(address) => Link::new(Step::Origin, address, Health::UNCHECKED),
         Backend::Ambiguous { address, service, is_likely } => {
             let state = if *is_likely { State::Warning } else { State::Unchecked };
             let advice = format!(
                 "no Service {service} is known; if you mean one, write {}.{}.svc, and if you mean another server, write its full name with a final dot",
                 service.name, service.namespace
             );
-            Step::Origin.link(address, state.because(advice))
+            Link::new(Step::Origin, address, state.because(advice))
         }
     }
 }
@@ -249,7 +253,7 @@ pub(super) fn no_route(
                 Impact::Waits | Impact::Unapplied => notice.judge(host, facts.was_served(&route.id), &why),
                 _ => Health::down(notice.reason, why),
             };
-            return Link { object: Some(route.id.clone()), ..Step::Route.link("none", health) };
+            return Link { object: Some(route.id.clone()), ..Link::new(Step::Route, "none", health) };
         }
     }
     let is_configured = |rule: &&Rule| {
@@ -284,5 +288,5 @@ pub(super) fn no_route(
             State::Broken.because(why)
         }
     };
-    Step::Route.link("none", health)
+    Link::new(Step::Route, "none", health)
 }

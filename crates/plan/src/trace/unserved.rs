@@ -164,7 +164,7 @@ pub(super) fn add(tracer: &Tracer<'_>, url: Option<&str>, is_served: bool, trace
         }
         traces.push(Trace::apart(
             "kept",
-            Step::Route.link("kept for another cluster", State::Warning.because(why)),
+            Link::new(Step::Route, "kept for another cluster", State::Warning.because(why)),
         ));
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn link(
     way: &Way,
 ) -> Option<(Link, bool)> {
     if let Some(unknown) = facts.unknown(&[WORKER_ROUTE_KIND]) {
-        return Some((Step::Worker.link("routes", unknown), false));
+        return Some((Link::new(Step::Worker, "routes", unknown), false));
     }
     let route = routes.iter().rfind(|route| match route.path.strip_suffix('*') {
         Some(start) => request.start.starts_with(start),

@@ -86,7 +86,10 @@ pub(super) fn link(
         let name = if unknown.is_some() { "zones" } else { "no Zone resource" };
         let problem = missing.or(reported_inactive).or(unknown);
         let is_active = problem.is_none();
-        return (Step::Zone.link(name, with_https(problem.unwrap_or(Health::UNCHECKED), named)), is_active);
+        return (
+            Link::new(Step::Zone, name, with_https(problem.unwrap_or(Health::UNCHECKED), named)),
+            is_active,
+        );
     };
     let is_known = own.state < State::Broken;
     // Routes and publishers need no Zone, so their hosts can work without one.
@@ -104,7 +107,7 @@ pub(super) fn link(
     };
     let health = own.or_worse(inactive).or_worse(missing).or_worse(reported_inactive);
     let is_active = is_known && health.state < State::Broken && !zone.is_partial;
-    (Step::Zone.link(name, with_https(health, named)), is_active)
+    (Link::new(Step::Zone, name, with_https(health, named)), is_active)
 }
 
 /// Adds that a host answers plain HTTP, unless the zone has more to say.

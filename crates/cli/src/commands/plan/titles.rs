@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 
 use kinds::table::{IdFormat, Parents};
 use kinds::{Kind, Resource};
-use plan::model::{MemberId, is_placeholder_id};
+use plan::model::MemberId;
+use plan::model::placeholder::is_placeholder_id;
 
 use crate::output::title::of_object;
 

@@ -1,6 +1,6 @@
 //! Names the default tunnel, which an uninstall leaves in Cloudflare.
 
-use plan::model::is_placeholder_id;
+use plan::model::placeholder::is_placeholder_id;
 use plan::routing::index::preview::Routes;
 
 use crate::output::harmless;

@@ -9,7 +9,8 @@ mod urls;
 use std::collections::{BTreeMap, BTreeSet};
 
 use operator::preview::PredictedFacts;
-use plan::model::{Act, RouteKey, Write, is_placeholder_id};
+use plan::model::placeholder::is_placeholder_id;
+use plan::model::{Act, RouteKey, Write};
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::{Exposed, Notice, UNAVAILABLE};
 use plan::routing::source::gateway::preview::UNKNOWN_ADDRESS;

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use kinds::cloudflared::LiveRule;
 use plan::dns::{HostOutcome, HostPlan, RecordWrite};
 use plan::model::host_proof::HostProof;
-use plan::model::request::is_placeholder_id;
+use plan::model::placeholder::is_placeholder_id;
 use plan::predict::{shown, shown_value};
 use plan::routing::index::preview::{LiveState, TunnelRoutes};
 use plan::routing::model::Notice;

@@ -19,9 +19,10 @@ use json_patch::merge;
 use k8s_openapi::ByteString;
 use kinds::table::IdFormat;
 use kinds::{Key, Resource, names};
+use plan::model::placeholder::is_placeholder_id;
 use plan::model::{
     Act, Member, MemberId, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request,
-    Snapshot, Target, UnitKey, Verb, Write, is_placeholder_id,
+    Snapshot, Target, UnitKey, Verb, Write,
 };
 use plan::ownership::issued_secret::namespace_owner;
 use plan::predict::{self, KNOWN_AFTER_APPLY};

@@ -3,7 +3,7 @@
 use cf_api::error::ApiError;
 use kinds::Reason;
 use plan::model::phase::{EntryPoint, ListedRule};
-use plan::model::request::is_placeholder_id;
+use plan::model::placeholder::is_placeholder_id;
 use plan::shape::validation_request;
 use plan::{Act, MemberId, ReadResponse, Snapshot, UnitKey, Write};
 use serde_json::Value;

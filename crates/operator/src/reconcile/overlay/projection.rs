@@ -11,11 +11,11 @@ use jiff::Timestamp;
 use kinds::Kind;
 use kinds::names::ADOPTION_POLICY;
 use plan::model::act::{Part, Patch, Target, Verb};
+use plan::model::placeholder::placeholder_id;
 use plan::model::{Projection, ReadFault};
-use plan::predict::{self, placeholder_id};
 use plan::routing::model::watched::Watched;
 use plan::routing::source::unit_of;
-use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, Write};
+use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, Write, predict};
 use serde_json::Value;
 
 use super::{Collection, Inner, SimulatedWrites, wire};

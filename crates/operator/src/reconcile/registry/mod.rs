@@ -17,8 +17,9 @@ use std::time::Duration;
 
 use cf_api::budget::Class;
 use plan::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
+use plan::model::next_check::NextCheck;
 use plan::registry::{Cluster, Identity, Registry, RegistryRequest};
-use plan::{MemberId, NextCheck, failover};
+use plan::{MemberId, failover};
 use tokio::sync::{OnceCell, OwnedMutexGuard};
 use tokio::time::Instant;
 

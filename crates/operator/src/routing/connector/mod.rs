@@ -18,11 +18,12 @@ use plan::connector::{
 };
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use plan::model::namespace_owner;
+use plan::model::next_check::NextCheck;
 use plan::routing::index::previous::{ConnectorPlace, RunningTunnels};
 use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
 use plan::routing::model::sources::CLASS;
 use plan::routing::reconcile::{Answers, Endpoint, ReconcileError};
-use plan::{Event, Lookup, MemberId, NextCheck};
+use plan::{Event, Lookup, MemberId};
 use serde_json::Value;
 
 use self::health::Observed;

@@ -16,12 +16,14 @@ use super::status::{Status, back_off, identity_of, source_of};
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, ReconcileError, acts, gateway_tunnel};
+use crate::Outcome;
 use crate::dns::tunnel_target;
 use crate::limits::{
     CATCH_UP_DELAY, OWN_TUNNEL_WATCH_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX,
     STATUS_DELAY_MAX,
 };
 use crate::model::finding::Scope;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
@@ -29,7 +31,6 @@ use crate::routing::model::{Notice, Role, RouteState, Selection, Severity, is_fr
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::{self, GATEWAYS};
 use crate::routing::source::interface::{Progress, Report, Reporter, Results};
-use crate::{NextCheck, Outcome};
 
 /// What the last write was for.
 #[derive(Clone, Copy, Default)]

@@ -8,8 +8,9 @@ use cf_api::request::PathError;
 use kinds::retry::Retry;
 
 use crate::limits::REJECTED_TOKEN_RECHECK;
+use crate::model::next_check::NextCheck;
 use crate::routing::model::notice::Notice;
-use crate::{Hold, NextCheck, Outcome};
+use crate::{Hold, Outcome};
 
 const PERMISSIONS: &str = "; unless it has expired or was revoked, it needs DNS: Edit and Zone: Read on the zones, and Cloudflare Tunnel: Edit on the account, which the dashboard may list as Argo Tunnel (Legacy)";
 

@@ -10,11 +10,12 @@ use kinds::names::gateway::{GATEWAY_MARKS, SERVES_GATEWAYS};
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, ReconcileError, acts};
+use crate::Outcome;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::Index;
 use crate::routing::index::view::RoutingView;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::gateway::published_hosts;
-use crate::{NextCheck, Outcome};
 
 pub(super) struct Marker {
     /// When to reconcile again once the write has succeeded.

@@ -63,8 +63,9 @@ use super::model::wakes::Moment;
 use super::source::RouteSource;
 use super::source::interface::StatusForm;
 use crate::limits::{CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG};
+use crate::model::next_check::NextCheck;
 use crate::model::unit::Projection;
-use crate::{Act, MemberId, NextCheck, Outcome, Request};
+use crate::{Act, MemberId, Outcome, Request};
 
 /// Returns when to try again, if a unit may not run now.
 #[must_use]

@@ -2,7 +2,8 @@
 
 use super::error::ReconcileError;
 use super::observed::Query;
-use crate::{Act, NextCheck, Outcome};
+use crate::model::next_check::NextCheck;
+use crate::{Act, Outcome};
 
 /// The next step of a reconcile.
 #[derive(Debug)]

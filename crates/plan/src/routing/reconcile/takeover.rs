@@ -21,6 +21,7 @@ use super::unit::UnitContext;
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, acts};
 use crate::limits::NAMES_SHOWN;
 use crate::model::holder;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::routing::index::view::RoutingView;
@@ -29,7 +30,7 @@ use crate::routing::model::{NOT_FOUND, forwards, recorded_tunnels};
 use crate::routing::tunnel::dot_segments::is_guard;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::summary;
-use crate::{Act, Lookup, NextCheck, Request};
+use crate::{Act, Lookup, Request};
 
 /// Describes the write of the annotation in an error message.
 pub(super) const RECORDING: &str = "record the tunnel's ownership";

@@ -17,13 +17,14 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, takeover};
 use crate::dns::{ZoneInfo, parse_records};
 use crate::limits::{POLL_INTERVAL_MAX, READS_MAY_LAG};
+use crate::model::next_check::NextCheck;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::dns::proves_ownership;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use crate::routing::tunnel::audit::creation;
-use crate::{NextCheck, Outcome, Reply};
+use crate::{Outcome, Reply};
 
 pub(super) struct Tunnel {
     source: TunnelSource,

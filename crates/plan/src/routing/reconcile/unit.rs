@@ -9,11 +9,12 @@ use super::observed::{Answers, ClusterQuery};
 use super::step::{Flow, end};
 use crate::audit::ChangeRecord;
 use crate::limits::{CATCH_UP_DELAY, PREDECESSOR_RECHECK};
+use crate::model::next_check::NextCheck;
 use crate::model::unit::Projection;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, TunnelSource};
 use crate::routing::model::{Moment, Resources, Wakes};
-use crate::{Event, MemberId, NextCheck, Outcome};
+use crate::{Event, MemberId, Outcome};
 
 /// The state that a reconcile decides from, other than its own reads.
 pub struct UnitContext<'a> {

@@ -7,13 +7,12 @@ use cf_api::budget::Class;
 use super::step::{Flow, NextStep, end};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
-use crate::NextCheck;
 use crate::dns::ZoneInfo;
 use crate::dns::zone::zone_of;
 use crate::limits::POLL_INTERVAL_MAX;
-use crate::routing::index::AccountZones;
-use crate::routing::index::TunnelSource;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::https::zones_asked_for;
+use crate::routing::index::{AccountZones, TunnelSource};
 use crate::routing::model::https::AlwaysHttps;
 use crate::routing::source::member_of;
 

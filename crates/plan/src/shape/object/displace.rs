@@ -44,8 +44,8 @@ pub(super) fn read(
     member: &Member,
     context: &Context<'_>,
 ) -> Option<(ReadTarget, Request, Option<Paging>)> {
-    let (records, zone) =
-        zone(snapshot, member, context).filter(|(_, zone)| !crate::model::is_placeholder_id(zone))?;
+    let (records, zone) = zone(snapshot, member, context)
+        .filter(|(_, zone)| !crate::model::placeholder::is_placeholder_id(zone))?;
     let path = records.routes.collection;
     let request = fill(Method::Get, path, [context.account, zone, ""])?;
     (*member.detail(path) == Observed::Unread).then_some((

@@ -10,9 +10,10 @@ use serde_json::Value;
 
 use super::listing::{exists, note_former_objects};
 use super::{covered, sub_resource};
+use crate::model::placeholder::STAND_IN;
 use crate::model::{
-    CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, STAND_IN, Snapshot,
-    context, full_key, lag, loose_key, reading_context, tunnel_names, unexpected_response,
+    CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, Snapshot, context,
+    full_key, lag, loose_key, reading_context, tunnel_names, unexpected_response,
 };
 use crate::ownership::{issued_secret, registration};
 use crate::shape::object::listing::List;

@@ -6,10 +6,11 @@ use kinds::table::Paging;
 use kinds::{Kind, Reason};
 use serde_json::Value;
 
+use crate::model::placeholder::is_placeholder_id;
 use crate::model::request::request;
 use crate::model::{
     Context, Hold, Lookup, Member, NEEDS_PERMISSION, ReadFault, ReadResponse, Snapshot, Step,
-    hold_from_other_read, is_placeholder_id, unexpected_response,
+    hold_from_other_read, unexpected_response,
 };
 use crate::shape::inventory::{ObjectList, ensure_permitted};
 

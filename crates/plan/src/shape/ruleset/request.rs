@@ -4,7 +4,8 @@ use cf_api::request::{Method, Request as Call};
 use kinds::json::text;
 use serde_json::{Value, json};
 
-use crate::model::{Act, Hold, Member, Request, Snapshot, UnitKey, Write, is_placeholder_id, unusable_id};
+use crate::model::placeholder::is_placeholder_id;
+use crate::model::{Act, Hold, Member, Request, Snapshot, UnitKey, Write, unusable_id};
 
 /// What differs between the entry points of a zone and those of an account.
 #[derive(Debug)]

@@ -13,7 +13,8 @@ use serde_json::{Value, json};
 use super::lifetime::time;
 use super::rights::{self, AskedRight, Right, Scope};
 use super::{groups, observe};
-use crate::model::{FieldDiff, Hold, Member, is_placeholder_id};
+use crate::model::placeholder::is_placeholder_id;
+use crate::model::{FieldDiff, Hold, Member};
 
 const ALLOWED_IPS: &str = "/condition/request_ip/in";
 

@@ -465,7 +465,8 @@ impl World {
                 let results: Vec<Value> = act.parts.iter().map(|part| self.write(&part.write)).collect();
                 for (part, result) in act.parts.iter().zip(&results) {
                     if let (Write::Create(_), Some(id)) = (&part.write, result["id"].as_str()) {
-                        self.stand_ins.insert(id.to_owned(), crate::predict::placeholder_id(&part.member));
+                        self.stand_ins
+                            .insert(id.to_owned(), crate::model::placeholder::placeholder_id(&part.member));
                     }
                 }
                 match results.as_slice() {

@@ -8,8 +8,8 @@ use serde_json::{Value, json};
 use super::World;
 use crate::model::ExistingSecret;
 use crate::model::act::{Outcome, Patch, Reply};
+use crate::model::placeholder::is_placeholder_id;
 use crate::model::read::ReadResponse;
-use crate::model::request::is_placeholder_id;
 use crate::model::snapshot::{Lookup, ReadFault};
 
 /// A Secret that is kept for a resource.

@@ -34,7 +34,7 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, publisher: &Key, hosts
         let health = problem.into_iter().chain(of_publisher.clone()).chain([own]);
         let health = health.reduce(|worst, next| worst.or_worse([next])).unwrap_or(Health::OK);
         let name = format!("{PUBLISHER_KIND} {} for {}", publisher.name, host.object);
-        let link = Link { name, ..Step::DNS.link_of(&host.object, health) };
+        let link = Link { name, ..Link::of(Step::DNS, &host.object, health) };
         if host.is_alias
             && let Some(target) = host.targets.first()
         {

@@ -35,7 +35,7 @@ pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
         facts.tunnel_targets.extend(tunnel.id.as_deref().map(|id| (tunnel_target(id), source.clone())));
         facts.keep_hosts(&tunnel.kept_hosts);
         let known = facts::Tunnel {
-            link: Step::Tunnel.link(&resource.id.key, all.health(resource)),
+            link: Link::new(Step::Tunnel, &resource.id.key, all.health(resource)),
             name: tunnel.name.clone(),
             id: tunnel.id.clone(),
             status: tunnel.status.clone(),
@@ -68,7 +68,7 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, has_owners: bool) {
         let is_pattern =
             |host: &str| host.contains('*') && matches!(resource.details, Details::Application(_));
         if hosts.iter().any(|host| is_pattern(host) || is_held_by_others(facts, host, &resource.id)) {
-            let link = Step::Route.link_of(&resource.id, all.health(resource).at_most_warning(""));
+            let link = Link::of(Step::Route, &resource.id, all.health(resource).at_most_warning(""));
             for host in hosts.iter().filter(|host| !host.contains('*')) {
                 facts
                     .hosts
@@ -222,7 +222,7 @@ fn add_configuration(
             facts
                 .host_mut(&rule.host)
                 .unserved
-                .push(Unserved { link: Step::Route.link_of(id, health.clone()), asks });
+                .push(Unserved { link: Link::of(Step::Route, id, health.clone()), asks });
             continue;
         }
         let known = Rule {
@@ -314,11 +314,11 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
     let (resource, pool) = match (all.find(POOL_KIND, reference), reference) {
         (Some(resource @ ResourceFacts { details: Details::Pool(pool), .. }), _) => (resource, pool),
         (_, Reference::Id(id)) => {
-            return unknown(Step::Pool.link(id, State::Unchecked.because("not in this cluster")));
+            return unknown(Link::new(Step::Pool, id, State::Unchecked.because("not in this cluster")));
         }
         (_, Reference::Resource(key)) => {
             let missing = facts.unknown(&[POOL_KIND]).unwrap_or(State::Warning.because("it does not exist"));
-            return unknown(Step::Pool.link(key, missing));
+            return unknown(Link::new(Step::Pool, key, missing));
         }
     };
     let probed = match pool.is_healthy {
@@ -330,7 +330,7 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
     };
     // One pool takes no host down, so its worst state is a warning.
     let own = all.health(resource).at_most_warning("");
-    let link = Step::Pool.link_of(&resource.id, if own.state > State::Ok { own } else { probed });
+    let link = Link::of(Step::Pool, &resource.id, if own.state > State::Ok { own } else { probed });
     let mut known = facts::Pool {
         id: pool.id.clone(),
         is_outdated: !resource.is_in_sync(),
@@ -415,7 +415,7 @@ fn add_attachment(
     };
     let health = State::Ok.because(site).or_worse([all.health(resource)]);
     if let Some(path) = &attachment.path {
-        let link = Step::Worker.link_of(&resource.id, health);
+        let link = Link::of(Step::Worker, &resource.id, health);
         // The requests go on as if a route that does not exist had not been declared.
         if link.health.outage.is_some() {
             push(&mut facts.host_mut(&attachment.host).unserved, Unserved { link, asks: Asks::Worker });
@@ -430,7 +430,7 @@ fn add_attachment(
     } else {
         let disabled = attachment.is_disabled.then(|| State::Warning.because("its spec disables it"));
         let offline = attachment.is_offline.then(|| Health::down(Reason::HostNotServed, IS_DISABLED));
-        let link = Step::Origin.link_of(&resource.id, health.or_worse(disabled).or_worse(offline));
+        let link = Link::of(Step::Origin, &resource.id, health.or_worse(disabled).or_worse(offline));
         let resource::Attachment { is_attached, is_disabled, .. } = *attachment;
         let domain = Domain { link, has_record: attachment.zone.is_some(), is_attached, is_disabled };
         push(&mut facts.host_mut(&attachment.host).domains, domain);

@@ -24,6 +24,7 @@ use crate::routing::tunnel::ungranted::close_reported;
 use crate::trace::facts::{self, Connector, Facts, HostRoute, Route, push};
 use crate::trace::health::NOT_RECONCILED;
 use crate::trace::resource::Details;
+use crate::trace::result::Link;
 use crate::trace::result::{Health, State};
 use crate::trace::warnings::Warning;
 
@@ -290,8 +291,8 @@ fn add_default_tunnel(facts: &mut Facts, all: &Resources<'_>, name: &str, id: Op
     // Without its class, a route may use any tunnel.
     let classes = Vec::from_iter(SOURCES.iter().map(|source| source.class.kind));
     let link = match facts.unknown(&classes) {
-        Some(unknown) if facts.surroundings.is_confined => Step::Tunnel.link("(of the class)", unknown),
-        _ => Step::Tunnel.link(format!("{name} (default tunnel)").trim(), Health::UNCHECKED),
+        Some(unknown) if facts.surroundings.is_confined => Link::new(Step::Tunnel, "(of the class)", unknown),
+        _ => Link::new(Step::Tunnel, format!("{name} (default tunnel)").trim(), Health::UNCHECKED),
     };
     let tunnel = facts::Tunnel {
         link,

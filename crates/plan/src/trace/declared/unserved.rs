@@ -17,6 +17,7 @@ use crate::routing::source::gateway::preview::refusal;
 use crate::routing::source::{DeclaredPath, RouteSource, Topology, was_served};
 use crate::trace::facts::{Facts, NAMESPACE, PublishedRoute, push};
 use crate::trace::health::worded;
+use crate::trace::result::Link;
 use crate::trace::result::{Health, State};
 use crate::trace::rule::{Asks, Unserved};
 
@@ -131,7 +132,7 @@ impl Manifest<'_> {
                 named.refusal = Some(format!("{id} asks for it, but {why}").into());
             }
             named.is_listed |= asks != Asks::Nothing;
-            push(&mut named.unserved, Unserved { link: Step::Route.link_of(&id, health), asks });
+            push(&mut named.unserved, Unserved { link: Link::of(Step::Route, &id, health), asks });
         }
     }
 

@@ -73,7 +73,7 @@ impl Corrector<'_> {
         }
         let Some(link) = way.links.first_mut() else { return };
         let remark = link.health.outage.is_none().then(|| link.health.clone());
-        *link = Step::Zone.link(&zone.name, inactive.unwrap_or(Health::OK).or_worse(remark));
+        *link = Link::new(Step::Zone, &zone.name, inactive.unwrap_or(Health::OK).or_worse(remark));
         // Without a Zone, the cluster does not know how deep the host is.
         if link.health.state == State::Ok
             && way.is_proxied == Some(true)
@@ -253,7 +253,7 @@ impl Corrector<'_> {
         }
         let way = &mut self.result.way;
         way.tunnels.clear();
-        way.origin = Some(Step::Origin.link(target, Health::UNCHECKED));
+        way.origin = Some(Link::new(Step::Origin, target, Health::UNCHECKED));
     }
 
     fn through_tunnel(&mut self, id: &str, resolved: Resolved<'_>) {
@@ -324,7 +324,8 @@ impl Corrector<'_> {
         let way = &mut self.result.way;
         way.links.retain(|link| ![Step::Balancer, Step::Pool].contains(&link.step));
         way.links.append(&mut links);
-        let origin = origin.or_else(|| Some(Step::Origin.link("outside this cluster", Health::UNCHECKED)));
+        let origin =
+            origin.or_else(|| Some(Link::new(Step::Origin, "outside this cluster", Health::UNCHECKED)));
         (way.tunnels, way.origin, way.is_balanced) = (tunnels, origin, true);
         true
     }
@@ -335,8 +336,8 @@ impl Corrector<'_> {
         let mut declared = balancer.iter().flat_map(|balancer| &balancer.pools);
         let link: Link = match declared.find(|declared| declared.id.as_deref() == Some(id)) {
             Some(declared) if declared.takes_requests == takes_requests => declared.link.clone(),
-            _ if takes_requests => Step::Pool.link(name, Health::OK),
-            _ => Step::Pool.link(name, State::Warning.because("drained or unhealthy")),
+            _ if takes_requests => Link::new(Step::Pool, name, Health::OK),
+            _ => Link::new(Step::Pool, name, State::Warning.because("drained or unhealthy")),
         };
         let tunnels = pool.origins.iter().filter_map(|(origin, host)| match origin {
             PoolOrigin::Address(address) => Some((source_of(self.facts, tunnel_of(address)?), host.clone())),

@@ -80,7 +80,7 @@ pub(in crate::trace) fn judge<'f>(
         _ => None,
     };
     if failure.is_some() || !own.is_empty() {
-        link.get_or_insert_with(|| Step::Access.link("no application", Health::UNCHECKED));
+        link.get_or_insert_with(|| Link::new(Step::Access, "no application", Health::UNCHECKED));
     }
     if let (Some(failure), Some(link)) = (failure, &mut link) {
         link.object = own.first().map(|own| own.id.clone());

@@ -14,7 +14,7 @@ use super::state::{Destination, Live, Logins, Subject, Zone, tunnel_of};
 use super::wanted::{Credential, Wanted};
 use crate::dns::host::matches_pattern;
 use crate::model::finding::Step;
-use crate::model::is_placeholder_id;
+use crate::model::placeholder::is_placeholder_id;
 use crate::model::resources::zone_kind;
 use crate::routing::reconcile::ALL_TUNNELS_PAGE;
 use crate::shape::inventory::ObjectList;

@@ -39,11 +39,11 @@ pub(in crate::trace) fn links(
     let own = facts.tunnels.get(source);
     let Some(tunnel) = facts.tunnel_id(source).and_then(|id| live.tunnel(id)) else {
         let id = if is_foreign(source) { facts.tunnel_id(source) } else { None };
-        return id.map(|id| vec![Step::Tunnel.link(id, Health::UNCHECKED)]);
+        return id.map(|id| vec![Link::new(Step::Tunnel, id, Health::UNCHECKED)]);
     };
     let mut link = match own {
         Some(own) => Link { health: own.link.health.clone().at_most_warning(""), ..own.link.clone() },
-        None => Step::Tunnel.link(&tunnel.name, Health::OK),
+        None => Link::new(Step::Tunnel, &tunnel.name, Health::OK),
     };
     link.tunnel = Some(tunnel.name.clone());
     if tunnel.is_missing() {
@@ -63,11 +63,11 @@ pub(in crate::trace) fn links(
     let connector = match own {
         _ if tunnel.status == TunnelStatus::Stopped => {
             let why = "kflare deletes it, because the Tunnel loses spec.cloudflared.managed; keep that, unless another cloudflared runs";
-            Step::Connector.link("cloudflared", Health::down(Reason::TunnelDown, why))
+            Link::new(Step::Connector, "cloudflared", Health::down(Reason::TunnelDown, why))
         }
         Some(own) => tunnel::connector_of(facts, own, Some(is_connected)),
-        None if is_connected => Step::Connector.link("cloudflared", Health::OK),
-        None => Step::Connector.link("cloudflared", Health::down(Reason::TunnelDown, NO_CONNECTION)),
+        None if is_connected => Link::new(Step::Connector, "cloudflared", Health::OK),
+        None => Link::new(Step::Connector, "cloudflared", Health::down(Reason::TunnelDown, NO_CONNECTION)),
     };
     Some(vec![link, Link { tunnel: Some(tunnel.name.clone()), ..connector }])
 }
@@ -170,7 +170,7 @@ pub(in crate::trace) fn route_links(facts: &Facts, live: &Live, arrival: &Arriva
         return links;
     }
     if !is_own {
-        links = vec![Step::Route.link_of(route, Health::OK)];
+        links = vec![Link::of(Step::Route, route, Health::OK)];
     }
     let is_waiting = arrival.is_unsynced || facts.held(route).is_some_and(|held| held.state > State::Ok);
     let reason = if is_own { Reason::RuleChanged } else { Reason::HostNotServed };
@@ -233,13 +233,13 @@ fn unasked(facts: &Facts, live: &Live, arrival: &Arrival<'_, '_>) -> Vec<Link> {
         if let Some(reason) = backend.health.outage {
             backend.add_fault(reason, backend.health.clone());
         }
-        return vec![Step::Route.link("rule in Cloudflare", Health::OK), backend];
+        return vec![Link::new(Step::Route, "rule in Cloudflare", Health::OK), backend];
     }
     // Nothing asks for `/` if the host's rules are for other paths, or close it.
     if rules.all.iter().all(|rule| rule.host.is_empty())
         && live_rules.all.iter().any(|rule| !rule.host.is_empty())
     {
-        return vec![Step::Route.link("rules in Cloudflare", Health::UNCHECKED)];
+        return vec![Link::new(Step::Route, "rules in Cloudflare", Health::UNCHECKED)];
     }
     let mut link =
         rules.no_route.get_or_init(|| tunnel::no_route(facts, host, tunnel, &rules.all, true)).clone();

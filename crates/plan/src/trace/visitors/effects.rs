@@ -259,7 +259,7 @@ mod tests {
             is_diverted: false,
             has_login: entry != OPEN,
             entry,
-            access: entry.access(),
+            access: Access::of(entry),
             admission: None,
             login_gap: None,
             server: Server { url: Some("http://web".to_owned()), ..Server::default() },

@@ -6,7 +6,7 @@ use kinds::table::Source;
 use kinds::{Key, names};
 use operator::cache::object;
 use plan::MemberId;
-use plan::predict::placeholder_id;
+use plan::model::placeholder::placeholder_id;
 use serde_json::{Value, json};
 
 use super::{Intent, Layer, OverlayError, is};

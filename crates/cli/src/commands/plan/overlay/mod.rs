@@ -18,8 +18,8 @@ use kinds::{Key, Kind, Resource, names};
 use operator::cache::object::Object;
 use operator::preview::World;
 use plan::MemberId;
+use plan::model::placeholder::placeholder_id;
 use plan::model::policy;
-use plan::predict::placeholder_id;
 use plan::routing::model::config::RoutingConfig;
 use serde_json::{Value, json};
 

@@ -10,8 +10,7 @@ use harness::world::{DefaultTunnelFlags, TUNNEL};
 use lab::budget;
 use lab::simulation::draw;
 use plan::MemberId;
-use plan::model::request::is_placeholder_id;
-use plan::predict::placeholder_id;
+use plan::model::placeholder::{is_placeholder_id, placeholder_id};
 use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 

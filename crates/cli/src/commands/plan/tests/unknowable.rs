@@ -1,8 +1,7 @@
 //! Removes from a request what a plan cannot know, so that the rest can be compared with what the operator sends.
 
 use kinds::table::IdFormat;
-use plan::model::request::is_placeholder_id;
-use plan::predict::placeholder_id;
+use plan::model::placeholder::{is_placeholder_id, placeholder_id};
 use plan::{Act, MemberId, Request as Asked};
 use serde_json::Value;
 

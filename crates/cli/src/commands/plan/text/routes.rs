@@ -1,6 +1,6 @@
 //! Says what a plan has for routes and tunnels, and not for one host: Events, refusals, failed reads, and the `--url` values.
 
-use plan::model::is_placeholder_id;
+use plan::model::placeholder::is_placeholder_id;
 use plan::routing::index::preview::{LiveState, TunnelRoutes};
 use plan::routing::model::Notice;
 

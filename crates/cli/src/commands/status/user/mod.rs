@@ -1,6 +1,6 @@
 //! `kflare status --user`: lists what one address can enter, by the cluster and by the logins that Cloudflare has.
 
-mod report;
+pub(super) mod report;
 
 use std::sync::Arc;
 

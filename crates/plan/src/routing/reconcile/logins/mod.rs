@@ -25,10 +25,11 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, ReconcileError, acts};
 use crate::limits::{CATCH_UP_DELAY, FOREIGN_RECORD_RECHECK, LOGIN_WRITE_SHOWS_WITHIN};
 use crate::model::finding::{Finding, Scope, Step};
+use crate::model::next_check::NextCheck;
 use crate::model::{Projection, Verb};
 use crate::routing::model::{Moment, Notice, Severity, warning};
 use crate::routing::source::member_of;
-use crate::{NextCheck, Outcome, RouteKey};
+use crate::{Outcome, RouteKey};
 
 /// A write to the application of a login.
 struct ApplicationWrite {

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::Records;
-use crate::NextCheck;
 use crate::dns::LiveRecord;
 use crate::model::former_holders::Leaving;
+use crate::model::next_check::NextCheck;
 use crate::routing::dns::desired::DesiredHost;
 use crate::routing::model::Notice;
 use crate::routing::reconcile::Answers;

@@ -6,14 +6,15 @@ use cf_api::budget::Class;
 use kinds::hooks::domain_name::is_below;
 
 use super::{Answers, Batches, Flow, Placements, Planned, Records, UnitContext};
+use crate::RouteKey;
 use crate::dns::batches::HostRejection;
 use crate::dns::host::covering;
 use crate::dns::{HostOutcome, HostPlan};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
+use crate::model::next_check::NextCheck;
 use crate::routing::index::last_sync::LastRecordsSync;
 use crate::routing::model::notice::Notice;
 use crate::routing::reconcile::progress::changed;
-use crate::{NextCheck, RouteKey};
 
 impl Records {
     /// Stores the result and queues the affected routes and tunnels.

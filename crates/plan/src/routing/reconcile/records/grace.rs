@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::budget::Class;
 
 use super::{Records, UnitContext};
-use crate::NextCheck;
 use crate::dns::LiveRecord;
+use crate::model::next_check::NextCheck;
 use crate::routing::dns::desired::DesiredHost;
 use crate::routing::index::Index;
 

@@ -36,6 +36,7 @@ use crate::dns::{
     Cause, FormerRecord, HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records, replace_former,
 };
 use crate::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
+use crate::model::next_check::NextCheck;
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -46,7 +47,7 @@ use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
 use crate::routing::model::{ANY_ROUTE, Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
-use crate::{MemberId, NextCheck, Outcome, RouteKey};
+use crate::{MemberId, Outcome, RouteKey};
 
 pub(super) struct Records {
     view: RoutingView,

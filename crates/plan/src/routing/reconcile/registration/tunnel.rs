@@ -7,9 +7,9 @@ use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use serde_json::Value;
 
 use super::entries;
-use crate::NextCheck;
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::finding::Scope;
+use crate::model::next_check::NextCheck;
 use crate::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;

@@ -8,9 +8,9 @@ use kinds::json::as_items;
 use serde_json::Value;
 
 use super::Rules;
-use crate::NextCheck;
 use crate::connector::FileSource;
 use crate::limits::POLL_INTERVAL_MIN;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::TunnelSource;
 use crate::routing::model::RoutingConfig;
 use crate::routing::model::ca_files::{CaFiles, CaProblem, ca_file};

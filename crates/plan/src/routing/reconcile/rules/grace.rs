@@ -8,7 +8,7 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 
 use super::Rules;
-use crate::NextCheck;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::Index;
 use crate::routing::model::{Exposure, NOT_FOUND};
 use crate::routing::tunnel::live::{LiveRule, RuleOfPath};

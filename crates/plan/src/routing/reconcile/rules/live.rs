@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use super::{LoginMarks, Rules};
 use crate::failover::login_mark;
 use crate::limits::READS_MAY_LAG;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::Index;
 use crate::routing::model::UNAVAILABLE;
 use crate::routing::reconcile::step::{Flow, end};
@@ -19,7 +20,7 @@ use crate::routing::tunnel::attribution;
 use crate::routing::tunnel::dot_segments::{EXPRESSION, is_former_guard};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
-use crate::{Lookup, NextCheck, Outcome};
+use crate::{Lookup, Outcome};
 
 impl Rules {
     /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,

@@ -22,10 +22,11 @@ use self::login_marks::LoginMarks;
 use self::other_clusters::Others;
 use super::registration::TunnelRegistry;
 use super::step::{Flow, end, may_land, send};
-use super::takeover::Users;
+use super::takeover::{self, Users};
 use super::unit::{Unit, UnitContext};
-use super::{Answers, ReconcileError, takeover};
+use super::{Answers, ReconcileError};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED};
+use crate::model::next_check::NextCheck;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::last_sync::TunnelOwnership;
@@ -37,7 +38,7 @@ use crate::routing::tunnel::change::{Change, NewConfig, change, derived, differs
 use crate::routing::tunnel::handover::{RetainedRules, RoutedRules, live_routed_rules, routed, routed_rules};
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
-use crate::{Lookup, NextCheck, Outcome, Reply, RouteKey};
+use crate::{Lookup, Outcome, Reply, RouteKey};
 
 pub(super) struct Rules {
     source: TunnelSource,

@@ -12,8 +12,10 @@ use kinds::names::routing::TUNNEL_KIND;
 use serde_json::Value;
 
 use super::Rules;
+use crate::RouteKey;
 use crate::limits::{KEPT_HOSTS_NOTED_MAX, NAMES_SHOWN, READS_MAY_LAG};
 use crate::model::finding::Scope;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::last_sync::{KeptBecause, Leaving, SharedRules};
 use crate::routing::index::{LastRulesSync, LeftRules, TunnelSource};
 use crate::routing::model::{Notice, RouteState, Severity, UNAVAILABLE, forwards};
@@ -25,7 +27,6 @@ use crate::routing::tunnel::attribution::of_other_clusters;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::{Assembled, Source, assemble};
 use crate::routing::tunnel::shared::{Sharing, restore_order};
-use crate::{NextCheck, RouteKey};
 
 /// What the other clusters mean for a tunnel's rules.
 #[derive(Default)]

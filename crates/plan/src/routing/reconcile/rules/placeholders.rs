@@ -5,7 +5,7 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 
 use super::Rules;
-use crate::NextCheck;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::attribution::{of_served, unwatched, warning};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::reconcile::unit::UnitContext;

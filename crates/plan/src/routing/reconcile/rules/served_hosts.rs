@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 
 use super::Rules;
-use crate::NextCheck;
 use crate::limits::PUBLISHERS_WAIT;
+use crate::model::next_check::NextCheck;
 use crate::routing::index::Index;
 use crate::routing::model::config::HostOwnership;
 use crate::routing::reconcile::Answers;

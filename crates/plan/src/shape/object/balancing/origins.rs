@@ -12,7 +12,8 @@ use serde_json::Value;
 
 use super::rules::{Rule, for_host, lacks_login, missing_path};
 use crate::dns::namespaces::Extent;
-use crate::model::{Member, host_claims, is_placeholder_id};
+use crate::model::placeholder::is_placeholder_id;
+use crate::model::{Member, host_claims};
 use crate::shape::object::reads::Reads;
 
 /// Lists the load balancers that use a pool.

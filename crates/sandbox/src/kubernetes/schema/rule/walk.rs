@@ -15,7 +15,7 @@ use super::binding::{Place, bind};
 use super::function::FUNCTIONS;
 
 /// Runs the rules of an object, with complaints about what an update left as it was let pass.
-pub(in super::super) fn check_object(root: &Node, object: &Value, old: Option<&Value>) -> Vec<Cause> {
+pub(crate) fn check_object(root: &Node, object: &Value, old: Option<&Value>) -> Vec<Cause> {
     let mut walk = Walk { causes: Vec::new() };
     let nearest = old.map(|old| Nearest::Own(Twins::new(object, old)));
     walk.visit(root, &Visit { value: object, old, nearest, place: Place::Resource }, &Path::ROOT);
@@ -23,7 +23,7 @@ pub(in super::super) fn check_object(root: &Node, object: &Value, old: Option<&V
 }
 
 /// Runs the rules of a value somewhere in an object, letting nothing pass.
-pub(in super::super) fn check(
+pub(crate) fn check(
     node: &Node,
     value: &Value,
     old: Option<&Value>,

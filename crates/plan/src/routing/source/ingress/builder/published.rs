@@ -33,7 +33,7 @@ struct Through {
 }
 
 /// Resolves an Ingress of this class. It is held if the class has no origin.
-pub(in super::super) fn expose_published(
+pub(super) fn expose_published(
     ingress: &Resource,
     class: PublishedClass<'_>,
     around: &ExposureContext<'_>,
