@@ -332,7 +332,7 @@ class Users(unittest.TestCase):
         for part in (policy["matchConditions"][0], policy["variables"][0]):
             self.assertEqual(set(re.findall(r'"(kflare\.dev/[\w-]+)"', part["expression"])), set(names.values()))
         # The annotations that a tenant's route loses must be among them, and none may have a second spelling.
-        tenants = (HERE.parents[1] / "crates/plan/src/routing/index/tenants.rs").read_text()
+        tenants = (HERE.parents[1] / "crates/routing/src/index/tenants.rs").read_text()
         (ignored,) = re.findall(r"(?s)const ADOPTING: .*? = \[(.*?)\];", tenants)
         (also_of_strrl,) = re.findall(r"(?s)const STRRL_ANNOTATIONS: .*? = &\[(.*?)\];", source)
         self.assertLessEqual(set(re.findall(r"\w+", ignored)), names.keys())

@@ -11,7 +11,7 @@ use crate::codegen;
 /// Longest hand-written file: what a reader keeps in mind at once.
 const LINES_MAX: usize = 500;
 /// A crate exists to forbid a dependency; another one needs an entry in docs/dev/design-decisions.md.
-const CRATES_MAX: usize = 9;
+const CRATES_MAX: usize = 12;
 /// Names that say nothing of what is inside.
 const VAGUE_MODULES: &[&str] = &["util", "utils", "common", "helper", "helpers", "misc"];
 /// Unfinished work, and paths of the machine it was written on. In two parts, so that this file does not hold them.
@@ -27,7 +27,8 @@ const WORDS: &[(&str, &str)] = &[
 /// Directories that are not ours to judge.
 const FOREIGN: &[&str] = &["target", "testdata", "node_modules"];
 
-/// The kinds and fields that only the Ingress source may name within `plan`.
+const ENGINES: [&str; 4] = ["crates/model/", "crates/resources/", "crates/routing/", "crates/trace/"];
+/// The kinds and fields that only the Ingress source may name within the [`ENGINES`].
 const INGRESS_WORDS: &[&str] =
     &["Ingress", "ingress", "INGRESS", "loadBalancer", "pathType", "defaultBackend"];
 /// Other meanings of the word: cloudflared's list of rules, another product, and a released metric label.
@@ -111,16 +112,17 @@ fn source(path: &str, text: &str, complaints: &mut Vec<String>) {
 fn ingress_words(path: &str, text: &str, complaints: &mut Vec<String>) {
     let exempt = [
         "/publisher/",
-        "/routing/index/published/",
-        "/routing/source/ingress/",
-        "/routing/source/foreign.rs",
-        "/routing/source/mod.rs",
-        "/routing/model/sources.rs",
-        "/routing/tunnel/migration.rs",
+        "routing/src/index/published/",
+        "routing/src/source/ingress/",
+        "routing/src/source/foreign.rs",
+        "routing/src/source/mod.rs",
+        "routing/src/types/sources.rs",
+        "routing/src/tunnel/migration.rs",
         "/tests/",
         "/tests.rs",
     ];
-    if !path.starts_with("crates/plan/src/") || exempt.iter().any(|part| path.contains(part)) {
+    if !ENGINES.iter().any(|folder| path.starts_with(folder)) || exempt.iter().any(|part| path.contains(part))
+    {
         return;
     }
     let lines = text.lines().take_while(|line| *line != "mod tests {").zip(1..);
@@ -128,7 +130,7 @@ fn ingress_words(path: &str, text: &str, complaints: &mut Vec<String>) {
         let line = OTHER_INGRESSES.iter().fold(line.to_owned(), |line, other| line.replace(other, ""));
         if let Some(word) = INGRESS_WORDS.iter().find(|word| line.contains(**word)) {
             complaints.push(format!(
-                "{path}:{number}: `{word}` belongs in routing/source/ingress; use `RouteSource`"
+                "{path}:{number}: `{word}` belongs in routing/src/source/ingress; use `RouteSource`"
             ));
         }
     }
@@ -182,7 +184,7 @@ mod tests {
     fn only_its_source_names_an_ingress() {
         let count = |path: &str, text| {
             let mut complaints = Vec::new();
-            ingress_words(&format!("crates/plan/src/routing/{path}"), text, &mut complaints);
+            ingress_words(&format!("crates/routing/src/{path}"), text, &mut complaints);
             complaints.len()
         };
         let code = "use super::ingress;\nstruct IngressState;\nstatus[\"loadBalancer\"][\"ingress\"]";

@@ -1,6 +1,6 @@
 //! The library behind the `kflare` binary: command-line parsing, the [`commands`], and the modules that they share.
 //!
-//! The commands do not decide what to write to Cloudflare. The `plan` crate decides that, and the `operator` crate
+//! The commands do not decide what to write to Cloudflare. The engines decide that, and the `operator` crate
 //! carries it out.
 
 // These macros panic if their stream is closed.
@@ -10,6 +10,7 @@ mod cloudflare;
 mod cluster;
 pub mod command_line;
 pub mod commands;
+mod diagnosis;
 pub mod export;
 mod failure;
 pub mod flags;
@@ -19,7 +20,6 @@ mod preview;
 pub mod process;
 #[cfg(test)]
 mod tests;
-mod trace;
 
 // Cargo.toml says why these are dependencies.
 use {getrandom as _, heck as _};

@@ -1,4 +1,4 @@
-//! All reasons that can appear in a condition, an Event or a metric, each with its meaning and retry policy. The `plan`
+//! All reasons that can appear in a condition, an Event or a metric, each with its meaning and retry policy. The `resources`
 //! crate decides when a reason applies. `docs/reference/reasons.md` is generated from the doc comments here.
 
 use serde::Serialize;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinds::{Key, Kind, names};
-use plan::model::settings::Settings;
-use plan::routing::model::config::RoutingConfig;
+use model::settings::Settings;
+use routing::types::config::RoutingConfig;
 
 use crate::cache::scope::Scope;
 use crate::clock::Clock;
@@ -35,7 +35,7 @@ pub struct Config {
     /// The Lease on which a host check is noted, also without leader election.
     pub lease: Key,
     /// The default policy for a Cloudflare object when its Kubernetes resource is deleted.
-    pub default_deletion: plan::model::policy::Deletion,
+    pub default_deletion: model::policy::Deletion,
     /// The timeout of one reconcile, not counting time spent waiting for request budget.
     pub reconcile_timeout: Duration,
     /// Leader election settings. `None` disables leader election.
@@ -81,7 +81,7 @@ impl Config {
             drift_check_interval: None,
             host_check_interval: None,
             lease: Key::new(names::SECRET_NAMESPACE, names::LEASE),
-            default_deletion: plan::model::policy::Deletion::default(),
+            default_deletion: model::policy::Deletion::default(),
             reconcile_timeout: Duration::from_secs(300),
             leader: None,
             election_thread: None,

@@ -11,7 +11,7 @@ use cf_api::budget::Class;
 use futures::FutureExt;
 use kinds::names::routing::RECORD_KIND;
 use kinds::table::Grouping;
-use plan::model::{MemberId, Projection, UnitKey};
+use model::{MemberId, Projection, UnitKey};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;

@@ -1,12 +1,10 @@
-//! The kflare operator: watches Kubernetes, runs reconciles, and sends the resulting requests to Cloudflare and
-//! Kubernetes.
+//! Runs kflare: it watches Kubernetes, calls Cloudflare, and writes status, Events and metrics.
 //!
-//! The `plan` crate decides what to read, write and report, and this crate performs the I/O.
+//! It decides when something is reconciled, and never what is written to Cloudflare. That is left to the engines, `resources` and
+//! `routing`, which get a snapshot and return requests.
 //!
-//! A *unit* is a group of resources that are reconciled together, such as the DNSRecords of one zone. A *member* is one
-//! Kubernetes resource within a unit.
-//!
-//! [`operator`] starts and stops all tasks, so begin reading there. ARCHITECTURE.md lists the modules in their order.
+//! Start in `operator`, which starts all tasks. `watch` fills the cache, `queue` says which unit is due, and `dispatcher` runs it:
+//! custom resources in `reconcile`, and routes in `routing`. `preview` runs the same loops without their writes, for `kflare plan`.
 
 pub mod cache;
 pub mod clock;

@@ -1,7 +1,7 @@
 //! Size and concurrency limits of the operator, each with its reason.
 //!
 //! Most durations are in [`crate::timings`], so that real-time tests can scale them. Limits on planning and on the
-//! Cloudflare API are in `plan` and `cf_api`.
+//! Cloudflare API are in `model` and `cf_api`.
 
 use std::time::Duration;
 

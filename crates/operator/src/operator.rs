@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
-use plan::routing::index::Index;
-use plan::routing::model::watched::{Role, Watched};
+use routing::index::Index;
+use routing::types::watched::{Role, Watched};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 use tokio::task::JoinSet;

@@ -16,7 +16,7 @@ use http::HeaderMap;
 use jiff::Timestamp;
 use kinds::Key;
 use kinds::table::Paging;
-use plan::model::{CredId, ReadFault, unexpected_response};
+use model::{CredId, ReadFault, unexpected_response};
 use serde_json::Value;
 
 use crate::cloudflare::budgets::Budgets;

@@ -8,8 +8,9 @@ use cf_api::token::Secret;
 use kinds::Resource;
 use kube::Api;
 use kube::api::ListParams;
-use plan::registry::{Cluster, Identity, Registry, UNWRITTEN};
-use plan::routing::model::{DefaultTunnelAccess, account_kind};
+use model::registry::{Cluster, Identity, Registry, UNWRITTEN};
+use model::resources::account_kind;
+use routing::types::DefaultTunnelAccess;
 use serde_json::Value;
 use tokio::time::Instant;
 

@@ -36,7 +36,7 @@ pub(crate) fn run(input: &[u8]) {
     // Only a workload without a name gives a manifest that cannot be read.
     for publisher in objects_of("publisher.yaml", &text).unwrap_or_default() {
         let publisher = Resource { spec: publisher["spec"].clone(), ..Resource::default() };
-        assert_eq!(plan::publisher::validate(&publisher), Ok(()), "{text}");
+        assert_eq!(routing::publisher::validate(&publisher), Ok(()), "{text}");
     }
 }
 

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use kinds::cloudflared::{Configuration, PathExpression};
 use kinds::{Key, Resource};
-use plan::model::path::PathKind;
-use plan::routing::model::backend::Services;
-use plan::routing::model::exposure::{Exposed, ExposureContext};
-use plan::routing::source::ingress::expose;
-use plan::routing::tunnel::handover::RetainedRules;
-use plan::routing::tunnel::rules::{Rule, assemble};
-use plan::{Lookup, protective};
+use model::path::PathKind;
+use model::{Lookup, protective};
+use routing::source::ingress::expose;
+use routing::tunnel::handover::RetainedRules;
+use routing::tunnel::rules::{Rule, assemble};
+use routing::types::backend::Services;
+use routing::types::exposure::{Exposed, ExposureContext};
 use serde_json::{Value, json};
 
 const NAMESPACE: &str = "apps";
@@ -25,7 +25,7 @@ pub(crate) fn run(input: &[u8]) {
         serde_json::from_value(json!({ "ports": [{ "name": "http", "port": 80 }] })).expect("a Service");
     let services = Services::from([(Key::new(NAMESPACE, "web"), Lookup::Found(web))]);
     let context = ExposureContext {
-        may_reach: &|_, _| plan::routing::model::Permission::NotNeeded,
+        may_reach: &|_, _| routing::types::Permission::NotNeeded,
         services: &services,
         cluster_domain: CLUSTER_DOMAIN,
         compiles: &|expression| PathExpression::parse(expression).map(drop).map_err(|it| it.to_string()),

@@ -7,8 +7,8 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 use kinds::Resource;
 use kinds::hooks::external_dns::HERITAGE;
 use kinds::json::{items, text};
-use plan::publisher::{RecordSet, Sources, sources, sources_of, validate};
-use plan::registry::is_reserved;
+use model::registry::is_reserved;
+use routing::publisher::{RecordSet, Sources, sources, sources_of, validate};
 use serde_json::Value;
 
 pub(crate) fn run(input: &[u8]) {

@@ -1,6 +1,6 @@
 //! Types for Cloudflare's DNS batch endpoint, which applies many record changes to one zone in a single transaction.
 //!
-//! This module matches the records in a response to the operations that were sent. The `plan` crate groups changes into
+//! This module matches the records in a response to the operations that were sent. `model::dns` groups changes into
 //! batches, builds the request and handles a rejected batch.
 
 use crate::envelope::ApiResponse;

@@ -1,4 +1,4 @@
-//! A Cloudflare API request as plain data. The `plan` crate builds, prints and compares requests, and the `operator`
+//! A Cloudflare API request as plain data. The engines build, print and compare requests, and the `operator`
 //! crate sends them.
 //!
 //! A request has no host or credentials. Those are added when it is sent.

@@ -7,9 +7,9 @@ use cf_api::request::{Method, Request};
 use kinds::json::as_text;
 use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
 use kinds::table::{GrantedOn, Permission};
+use model::{ReadFault, unexpected_response};
 use operator::reader::Reader;
-use plan::model::{ReadFault, unexpected_response};
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::objects;

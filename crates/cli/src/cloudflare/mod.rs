@@ -10,9 +10,9 @@ use std::collections::BTreeSet;
 use anyhow::{anyhow, bail};
 use kinds::hooks::domain_name;
 use kinds::json::as_text;
+use model::{ReadFault, ReadResponse, unexpected_response};
 use operator::reader::Reader;
-use plan::model::{ReadFault, ReadResponse, unexpected_response};
-use plan::shape::inventory::{ObjectList, ensure_permitted};
+use resources::shape::inventory::{ObjectList, ensure_permitted};
 use serde_json::Value;
 
 /// The environment variable with the API token for `--no-cluster`. There is no flag for it, because other users of the
@@ -36,7 +36,7 @@ pub(crate) fn is_in_zone(host: &str, zone: &str) -> bool {
 /// Returns the ID of the account that has a zone, or else all of the token's zones. Unlike the list of accounts, that of zones
 /// works with every sort of token.
 pub(crate) async fn account_of(reader: &Reader, zone: Option<&str>) -> anyhow::Result<String> {
-    let paging = kinds::kind(plan::model::resources::zone_kind()).and_then(|kind| kind.routes.list);
+    let paging = kinds::kind(model::resources::zone_kind()).and_then(|kind| kind.routes.list);
     let list = async {
         let request =
             zone.iter().fold(first_token::get("/zones", &[])?, |request, name| request.query("name", *name));

@@ -8,13 +8,13 @@ use k8s_openapi::api::events::v1::Event;
 use kinds::json::as_text;
 use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
+use model::MemberId;
+use model::finding::{Finding, Scope};
 use operator::limits::NEW_LEADER_PERIOD;
-use plan::MemberId;
-use plan::model::finding::{Finding, Scope};
-use plan::routing::index::blocked_hosts;
-use plan::routing::model::events::{is_about_plain_http, is_about_standby, is_advice_for_host};
-use plan::trace::{Checked, HostCheck};
+use routing::index::blocked_hosts;
+use routing::types::events::{is_about_plain_http, is_about_standby, is_advice_for_host};
 use serde_json::Value;
+use trace::{Checked, HostCheck};
 
 use super::list::list_where;
 use super::{ClusterError, host_check, timed_request};
@@ -31,7 +31,7 @@ const OUTLASTING_A_SYNC: [Reason; 3] =
 #[derive(Default)]
 pub(crate) struct Events {
     /// By the UID of their object and by their own namespace, newest first.
-    by_object: BTreeMap<(String, String), Vec<plan::Event>>,
+    by_object: BTreeMap<(String, String), Vec<model::Event>>,
     /// Whether the leader is so new that it may not have reported its Warnings yet.
     pub(crate) is_leader_new: bool,
     /// The value of `kflare.dev/kept-hosts` on the Lease, which is read for the leader anyway.
@@ -47,7 +47,7 @@ pub(crate) struct Events {
     /// Whether the user may not read the Lease.
     pub(crate) is_lease_forbidden: bool,
     /// The findings of the host check.
-    differences: Vec<(MemberId, plan::Event)>,
+    differences: Vec<(MemberId, model::Event)>,
 }
 
 impl Events {
@@ -107,13 +107,13 @@ impl Events {
     }
 
     /// Leaves out the Events in other namespaces, because anyone who may create Events there could have written them.
-    fn of(&self, Resource { metadata, .. }: &Resource) -> &[plan::Event] {
+    fn of(&self, Resource { metadata, .. }: &Resource) -> &[model::Event] {
         self.by_object.get(&(metadata.uid.clone(), metadata.namespace.clone())).map_or(&[], Vec::as_slice)
     }
 
     /// Returns a route's Warnings and states of standbys that still apply, newest first and each with its finding. Also
     /// returns whether an Event or one of its `conditions` says that it is in sync.
-    pub(crate) fn standing(&self, route: &Resource, conditions: &[&Value]) -> (Vec<plan::Event>, bool) {
+    pub(crate) fn standing(&self, route: &Resource, conditions: &[&Value]) -> (Vec<model::Event>, bool) {
         let synced =
             conditions.iter().copied().filter(|condition| condition["type"] == names::gateway::SYNCED);
         let (met, unmet): (Vec<&Value>, Vec<&Value>) =
@@ -139,7 +139,7 @@ impl Events {
             let (reason, note) =
                 (Reason::named(as_text(&condition["reason"]))?, as_text(&condition["message"]));
             let finding = Some(Box::new(Finding::new(reason, Scope::All)));
-            (!reasons.contains(&reason)).then(|| plan::Event {
+            (!reasons.contains(&reason)).then(|| model::Event {
                 normal: false,
                 reason,
                 note: note.to_owned(),
@@ -163,8 +163,8 @@ impl Events {
 }
 
 /// Takes Events from the oldest to the newest.
-fn by_object(found: Vec<Event>) -> BTreeMap<(String, String), Vec<plan::Event>> {
-    let mut all = BTreeMap::<_, Vec<plan::Event>>::new();
+fn by_object(found: Vec<Event>) -> BTreeMap<(String, String), Vec<model::Event>> {
+    let mut all = BTreeMap::<_, Vec<model::Event>>::new();
     for event in found.into_iter().rev() {
         let uid = event.regarding.as_ref().and_then(|object| object.uid.clone()).unwrap_or_default();
         all.entry((uid, event.namespace().unwrap_or_default())).or_default().extend(parse(event));
@@ -174,7 +174,7 @@ fn by_object(found: Vec<Event>) -> BTreeMap<(String, String), Vec<plan::Event>> 
 }
 
 /// Returns `None` for an Event that neither reports a problem or a state nor ends one.
-fn parse(event: Event) -> Option<plan::Event> {
+fn parse(event: Event) -> Option<model::Event> {
     let reason = Reason::named(event.reason.as_deref()?)?;
     let annotated = event.annotations().get(names::FINDING).and_then(|value| Finding::from_annotation(value));
     // The Event about a missing reference is Normal at first, but the host is down from the start.
@@ -187,12 +187,17 @@ fn parse(event: Event) -> Option<plan::Event> {
         // A later release may store a finding that this one cannot read.
         _ => Some(annotated.unwrap_or_else(|| Finding::new(reason, Scope::All))),
     };
-    Some(plan::Event { normal, reason, note: event.note.unwrap_or_default(), finding: finding.map(Box::new) })
+    Some(model::Event {
+        normal,
+        reason,
+        note: event.note.unwrap_or_default(),
+        finding: finding.map(Box::new),
+    })
 }
 
 /// Takes the Events of one object, newest first. Removes each `WarningResolved` with what it ends, and all but the newest
 /// state of each standby.
-fn remove_ended(events: &mut Vec<plan::Event>) {
+fn remove_ended(events: &mut Vec<model::Event>) {
     let (mut findings, mut standbys) = (BTreeSet::new(), BTreeSet::new());
     events.retain(|event| match (event.reason, event.finding.as_deref()) {
         (Reason::WarningResolved, Some(finding)) => {
@@ -208,7 +213,7 @@ fn remove_ended(events: &mut Vec<plan::Event>) {
 
 #[cfg(test)]
 mod tests {
-    use plan::model::finding::Impact;
+    use model::finding::Impact;
     use serde_json::json;
 
     use super::*;

@@ -8,8 +8,8 @@ use kube::api::{ApiResource, GroupVersionKind};
 use kube::{Api, Client, ResourceExt};
 use operator::cache::object::{Object, watched_resource};
 use operator::watch::gateways::may_serve_gateways;
-use plan::routing::model::{RoutingConfig, Watched};
-use plan::routing::source::gateway::objects::GATEWAY;
+use routing::source::gateway::objects::GATEWAY;
+use routing::types::{RoutingConfig, Watched};
 use serde_json::{Value, json};
 
 use super::preflight::REQUEST_TIMEOUT;

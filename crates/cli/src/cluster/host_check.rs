@@ -7,11 +7,11 @@ use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::events::v1::Event;
 use kinds::{Key, Reason, names};
 use kube::ResourceExt;
-use plan::MemberId;
-use plan::model::finding::Finding;
-use plan::publisher::sources;
-use plan::routing::model::Watched;
-use plan::trace::{Checked, HostCheck};
+use model::MemberId;
+use model::finding::Finding;
+use routing::publisher::sources;
+use routing::types::Watched;
+use trace::{Checked, HostCheck};
 
 /// Returns the summary on the Lease, unless the present leader makes no checks.
 pub(super) fn summary(lease: &Lease) -> Option<HostCheck> {
@@ -36,7 +36,7 @@ fn finding(event: &Event) -> Option<Finding> {
 
 /// Takes a host check's Events from the oldest to the newest, and returns the findings that have not ended. They go by the name
 /// of their object, because they outlast one that is created again.
-pub(super) fn findings(events: Vec<Event>) -> Vec<(MemberId, plan::Event)> {
+pub(super) fn findings(events: Vec<Event>) -> Vec<(MemberId, model::Event)> {
     let mut seen = BTreeSet::new();
     let read = |event: Event| {
         let (regarding, finding) = (event.regarding.as_ref()?, finding(&event)?);
@@ -49,7 +49,7 @@ pub(super) fn findings(events: Vec<Event>) -> Vec<(MemberId, plan::Event)> {
         let (reason, normal) = (Reason::HostDiffers, event.type_.as_deref() != Some("Warning"));
         let stands = is_newest && event.reason.as_deref() == Some(reason.name());
         let (note, finding) = (event.note.unwrap_or_default(), Some(Box::new(finding)));
-        stands.then_some((object, plan::Event { normal, reason, note, finding }))
+        stands.then_some((object, model::Event { normal, reason, note, finding }))
     };
     events.into_iter().rev().filter_map(read).collect()
 }
@@ -57,7 +57,7 @@ pub(super) fn findings(events: Vec<Event>) -> Vec<(MemberId, plan::Event)> {
 /// Says how far the summary and the findings can be trusted at that time.
 pub(crate) fn judged(
     summary: Option<&HostCheck>,
-    findings: &[(MemberId, plan::Event)],
+    findings: &[(MemberId, model::Event)],
     now: Timestamp,
 ) -> Checked {
     let mut checked = Checked { summary: summary.cloned(), findings: findings.to_vec(), is_in_doubt: false };

@@ -13,11 +13,11 @@ use clap::Args;
 use k8s_openapi::api::apps::v1::Deployment;
 use kinds::{Key, names};
 use kube::Client;
+use model::message::listed;
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
 use operator::credentials::caller::CallerToken;
-use plan::model::message::listed;
-use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
 use super::ClusterError;
 pub(crate) use super::deployment::Secrets;
@@ -320,12 +320,12 @@ impl OperatorSettings {
 
     pub(crate) fn config(&self, routing: RoutingConfig) -> Config {
         let mut config = Config::new(Arc::new(operator::clock::now));
-        let has_tenants = routing.host_ownership == plan::routing::model::HostOwnership::Namespace;
+        let has_tenants = routing.host_ownership == routing::types::HostOwnership::Namespace;
         let trusted = routing.trusted.clone();
         config.routing = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
         let (lacks_connector, flags) = (self.lacks(Controller::Connector), self.flags.ownership.settings());
-        config.settings = Arc::new(plan::model::Settings { has_tenants, trusted, lacks_connector, ..flags });
+        config.settings = Arc::new(model::Settings { has_tenants, trusted, lacks_connector, ..flags });
         config.lease = Key::new(&self.namespace, self.flags.scope.leader_election_id);
         config.budgets = Arc::new(Budgets::new(self.flags.cloudflare_rate_limit));
         config.token_reload_file.clone_from(&self.flags.token_reload_file);

@@ -25,6 +25,7 @@ use http::header::{HeaderValue, USER_AGENT};
 use hyper_util::client::proxy::matcher::Matcher;
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
+pub(crate) use trace::{DEPLOYMENT, EVENT, is_in_sync};
 
 pub(crate) use self::crds::OutdatedCrd;
 use self::error::DEFAULT_KUBECONFIG;
@@ -34,7 +35,7 @@ pub(crate) use self::gateways::{Gateways, RIGHTS};
 pub(crate) use self::installation::{Installation, OperatorSettings, Search, Secrets, controller_names};
 pub(crate) use self::own_namespaces::NAME_YOUR_NAMESPACE;
 pub(super) use self::preflight::{check, check_ingresses, check_namespace, timed_request};
-pub(crate) use self::snapshot::{DEPLOYMENT, EVENT, Snapshot, is_in_sync};
+pub(crate) use self::snapshot::Snapshot;
 use crate::flags::cluster::ClusterArguments;
 
 /// Creates a client and returns it with the server's address in a form that is safe to print.

@@ -2,7 +2,7 @@
 
 use kinds::Resource;
 use kinds::json::{as_items, as_text};
-use plan::model::message::listed;
+use model::message::listed;
 use serde_json::Value;
 
 /// Returns the warning for a Zone that allows all namespaces. It applies only in a cluster with tenants.

@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 use kinds::table::Scope;
 use kinds::{Key, Resource};
 use kube::Client;
-use plan::routing::model::{SERVICE, Watched};
-use plan::routing::source::RouteSource;
-use plan::routing::source::gateway::objects::HTTP_ROUTE;
-use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
-use plan::trace::DEPLOYMENT;
+use routing::source::RouteSource;
+use routing::source::gateway::objects::HTTP_ROUTE;
+use routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::types::{SERVICE, Watched};
 use serde_json::json;
+use trace::DEPLOYMENT;
 
 use super::{ClusterError, Snapshot, list};
 

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::table::{Lifecycle, Source};
 use kinds::{Key, Kind, Resource};
 use kube::Client;
+use model::followed::{CONTENT, placeholder};
+use model::{Lookup, MemberId};
 use operator::cache::object::Object;
 use operator::reconcile::gather::read_input;
-use plan::model::followed::{CONTENT, placeholder};
-use plan::publisher::ConfigMaps;
-use plan::publisher::sources::{self, PUBLIC, Sources, unlisted, uses};
-use plan::{Lookup, MemberId};
+use routing::publisher::ConfigMaps;
+use routing::publisher::sources::{self, PUBLIC, Sources, unlisted, uses};
 
 use super::{ClusterError, list};
 

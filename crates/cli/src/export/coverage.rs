@@ -5,9 +5,9 @@ use kinds::hooks::access_application::is_opaque;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Paging;
+use model::{ReadFault, unexpected_response};
 use operator::reader::Reader;
-use plan::model::{ReadFault, unexpected_response};
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::object::{Inventory, Object, RECORD, ZONE};
@@ -146,7 +146,7 @@ async fn rulesets(reader: &Reader, scope: &Object) -> Result<Vec<String>, ReadFa
     let mut found = Vec::new();
     for ruleset in listed.iter() {
         let [id, kind, phase, name] = ["id", "kind", "phase", "name"].map(|it| as_text(&ruleset[it]));
-        let mut phases = plan::shape::inventory::children(scope.kind()).flat_map(|it| it.phases());
+        let mut phases = resources::shape::inventory::children(scope.kind()).flat_map(|it| it.phases());
         let what = match kind {
             // Cloudflare's own rulesets are listed whether or not they are used.
             "managed" => continue,

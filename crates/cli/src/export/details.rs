@@ -9,9 +9,9 @@ use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile};
 use kinds::json::put;
 use kinds::table::UploadRoute;
+use model::{ReadFault, ReadResponse, unexpected_response};
 use operator::reader::{Reader, is_temporary};
-use plan::model::{ReadFault, ReadResponse, unexpected_response};
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::object::Object;
@@ -59,7 +59,7 @@ pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<Vec<
                 };
                 results.insert(call.path, result.clone());
                 let response = result.clone().map_or_else(ReadResponse::Failed, ReadResponse::One);
-                match plan::shape::means_empty(&read, &response) {
+                match resources::shape::means_empty(&read, &response) {
                     true => Some(json!([])),
                     false => result?.pointer(read.at).cloned(),
                 }

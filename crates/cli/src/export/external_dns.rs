@@ -155,7 +155,7 @@ pub fn publishers(objects: &[Value], account: &str, namespace: Option<&str>) -> 
                 ));
             }
             let metadata =
-                json!({ "name": name, "annotations": { names::MANAGEMENT_POLICY: plan::model::OBSERVE } });
+                json!({ "name": name, "annotations": { names::MANAGEMENT_POLICY: model::OBSERVE } });
             let publisher = json!({ "apiVersion": names::API_VERSION, "kind": PUBLISHER_KIND, "metadata": metadata, "spec": spec });
             manifests += &yaml::document(&publisher).map_err(anyhow::Error::msg)?;
         }
@@ -347,7 +347,7 @@ fn spec(flags: &Flags, account: &str, default_targets_from: Option<Value>) -> an
         refused.join(", ")
     );
     let publisher = Resource { spec, ..Resource::default() };
-    plan::publisher::validate(&publisher).map_err(anyhow::Error::msg)?;
+    routing::publisher::validate(&publisher).map_err(anyhow::Error::msg)?;
     Ok(publisher.spec)
 }
 

@@ -6,8 +6,8 @@ use kinds::hooks::external_dns::{self, Claim, Records};
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::names::ingress::CONTROLLER;
-use plan::dns::{owner_record, tunnel_target};
-use plan::registry;
+use model::dns::{owner_record, tunnel_target};
+use model::registry;
 use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, TUNNEL};

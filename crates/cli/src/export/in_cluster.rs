@@ -11,10 +11,10 @@ use kinds::names::routing::APPLICATION_KIND;
 use kinds::upload::HIDDEN;
 use kinds::{Kind, Resource, names};
 use kube::Client;
+use model::registry::Registry;
+use model::resources::account_kind;
 use operator::reader::Reader;
-use plan::model::resources::account_kind;
-use plan::registry::Registry;
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, State, TUNNEL, ZONE};

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use kinds::export::Download;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::zone_file::Lines;

@@ -10,8 +10,8 @@ use futures::{StreamExt, stream};
 use kinds::json::{as_text, items, put, text};
 use kinds::names::API_VERSION;
 use kinds::table::Paging;
+use model::{ReadFault, unexpected_response};
 use operator::reader::Reader;
-use plan::model::{ReadFault, unexpected_response};
 use serde_json::{Value, json};
 
 use super::object::{Inventory, Object, ZONE};

@@ -13,10 +13,10 @@ use kinds::json::text;
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::{GrantedOn, Lifecycle, Parents};
 use kinds::{Kind, Resource};
+use model::ReadFault;
+use model::registry::is_reserved;
 use operator::reader::{Reader, is_temporary};
-use plan::model::ReadFault;
-use plan::registry::is_reserved;
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
@@ -311,7 +311,7 @@ impl Reading<'_> {
             None if found.is_empty() => {
                 "check --account-id, and that the token has \"Zone: Read\" on the zone".to_owned()
             }
-            None => format!("the token sees only {}", plan::model::message::listed(&found)),
+            None => format!("the token sees only {}", model::message::listed(&found)),
         };
         bail!("the zone {missing} was not found in the account: {hint}")
     }

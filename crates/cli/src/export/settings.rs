@@ -3,8 +3,8 @@
 use cf_api::error::Class;
 use kinds::Kind;
 use kinds::table::Permission;
+use model::{ReadFault, unexpected_response};
 use operator::reader::{Reader, is_temporary};
-use plan::model::{ReadFault, unexpected_response};
 
 use super::object::Object;
 use crate::cloudflare::described;

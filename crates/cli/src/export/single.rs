@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use anyhow::{Context, anyhow, bail};
 use operator::reader::Reader;
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::arguments::ExportArguments;

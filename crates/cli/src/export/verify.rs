@@ -8,7 +8,7 @@ use kinds::Resource;
 use kinds::json::put;
 use kinds::table::Parents;
 use kinds::upload::Inputs;
-use plan::model::desired::Desired;
+use model::desired::Desired;
 use sandbox::kubernetes::Status;
 use serde_json::{Value, json};
 
@@ -61,7 +61,8 @@ impl Verifier {
             .collect();
         let parents: Parents<'_> = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
         let desired = Desired::of(kind, &resource.spec, &parents).map_err(invalid)?;
-        let diffs = (plan::shape::of(kind).differences)(kind, &resource, &desired, &object.wire, &parents);
+        let diffs =
+            (resources::shape::of(kind).differences)(kind, &resource, &desired, &object.wire, &parents);
         if let Some(diff) = diffs.first() {
             return Err(format!("applying it would change {} from {} to {}", diff.field, diff.from, diff.to));
         }

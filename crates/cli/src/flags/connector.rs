@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Args;
 use clap::builder::BoolishValueParser;
-use plan::connector::{ConnectorConfig, Customization, Pods, Replicas};
+use routing::connector::{ConnectorConfig, Customization, Pods, Replicas};
 
 use super::run::positive;
 use crate::flags::text::trimmed;
@@ -160,7 +160,7 @@ mod tests {
             let arguments: ConnectorArguments = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
             arguments.config().unwrap().map(|config| config.token_interval)
         };
-        assert_eq!(interval(&[]), Some(plan::limits::TUNNEL_TOKEN_TTL));
+        assert_eq!(interval(&[]), Some(model::limits::TUNNEL_TOKEN_TTL));
         assert_eq!(interval(&["--cloudflared-token-interval=1m"]), Some(Duration::from_secs(60)));
         assert_eq!(interval(&["--cloudflared-token-interval=0"]), None);
     }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use anyhow::bail;
 use clap::ValueEnum;
 use kinds::Kind;
-use plan::connector::ConnectorConfig;
-use plan::routing::model::config::{DefaultTunnelAccess, RoutingConfig};
+use routing::connector::ConnectorConfig;
+use routing::types::config::{DefaultTunnelAccess, RoutingConfig};
 
 use super::run::RunArguments;
 

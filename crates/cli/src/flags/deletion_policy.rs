@@ -11,7 +11,7 @@ pub enum DeletionPolicy {
     Retain,
 }
 
-impl From<DeletionPolicy> for plan::model::policy::Deletion {
+impl From<DeletionPolicy> for model::policy::Deletion {
     fn from(policy: DeletionPolicy) -> Self {
         match policy {
             DeletionPolicy::Delete => Self::Delete,

@@ -8,13 +8,13 @@ use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use clap::Args;
 use kinds::names::{FINALIZER, TOKEN_PROTECTION_FINALIZER, gateway, ingress as names};
-use plan::connector::ConnectorConfig;
-use plan::model::trusted::TrustedNamespaces;
-use plan::routing::model::comment::Template;
-use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
-use plan::routing::model::domain_filter::{Domain, DomainFilter};
-use plan::routing::model::is_dns_name;
-use plan::routing::model::sources::SourceSettings;
+use model::dns::host::is_dns_name;
+use model::trusted::TrustedNamespaces;
+use routing::connector::ConnectorConfig;
+use routing::types::comment::Template;
+use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
+use routing::types::domain_filter::{Domain, DomainFilter};
+use routing::types::sources::SourceSettings;
 
 use crate::flags::text::trimmed;
 
@@ -251,7 +251,7 @@ fn gateway_controller(text: &str) -> Result<String, String> {
     if [FINALIZER, TOKEN_PROTECTION_FINALIZER].contains(&name) {
         return Err(format!("kflare uses this name as another finalizer; choose one such as {prefix}team-b"));
     }
-    let is_qualified = plan::model::access::is_valid(&serde_json::json!({ "matchLabels": { name: "" } }));
+    let is_qualified = model::access::is_valid(&serde_json::json!({ "matchLabels": { name: "" } }));
     (is_qualified && name.starts_with(prefix)).then(|| name.to_owned()).ok_or_else(|| {
         format!("write {prefix} and at most 63 letters, digits, '-', '_' or '.', such as {prefix}team-b")
     })

@@ -2,7 +2,7 @@
 
 use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};
-use plan::model::settings::Settings;
+use model::settings::Settings;
 
 use super::scope::namespace;
 

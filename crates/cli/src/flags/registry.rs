@@ -4,9 +4,9 @@ use clap::Args;
 use clap::builder::BoolishValueParser;
 use kinds::Key;
 use kinds::hooks::domain_name;
+use model::limits::REGISTRY_NAME_MAX;
+use model::registry::{Identity, is_valid_name};
 use operator::config::RegistryConfig;
-use plan::limits::REGISTRY_NAME_MAX;
-use plan::registry::{Identity, is_valid_name};
 
 const OWNERSHIP: &str = "Ownership registry";
 

@@ -41,7 +41,7 @@ pub struct ScopeArguments {
     ///
     /// The resources that they refer to, including the CloudflareAccount, must match too. Ingresses are selected by
     /// their class instead.
-    #[arg(long, hide_short_help = true, help_heading = SCOPE, env = "WATCH_SELECTOR", value_name = "SELECTOR", value_parser = plan::model::selector::parse)]
+    #[arg(long, hide_short_help = true, help_heading = SCOPE, env = "WATCH_SELECTOR", value_name = "SELECTOR", value_parser = model::selector::parse)]
     pub watch_selector: Option<Value>,
 
     /// Use Secrets only in these namespaces, comma-separated

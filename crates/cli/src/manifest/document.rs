@@ -3,14 +3,12 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use plan::routing::model::{Role, Watched};
+use routing::types::{Role, Watched};
 use serde_json::Value;
 
 use super::budget::Budget;
-use super::yaml::{LineMessage, Parsed};
-use super::{
-    Location, Manifest, ManifestError, encrypted, is_content, json, template_hint, validation, yaml,
-};
+use super::yaml::{self, LineMessage, Parsed};
+use super::{Location, Manifest, ManifestError, encrypted, is_content, json, template_hint, validation};
 
 /// The start of a line that separates two documents.
 const SEPARATOR: &str = "---";

@@ -9,8 +9,8 @@ use kinds::names::ingress::LEGACY_CLASS;
 use kinds::names::{ACCESS, LOGIN, PUBLIC};
 use kinds::table::Source;
 use kinds::{Key, Resource};
-use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
-use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use serde_json::Value;
 
 use super::usage::{Class, Usage, class_of, group, is_key_of_kflare, is_plain, parent_key};

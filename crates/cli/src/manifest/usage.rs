@@ -11,12 +11,12 @@ use kinds::names::{self, ingress};
 use kinds::table::{Scope, Source};
 use kinds::{Key, Kind, Resource};
 use operator::cache::object::token_place;
-use plan::publisher::sources;
-use plan::routing::model::sources::SourceSettings;
-use plan::routing::model::{SERVICE, Watched};
-use plan::routing::source::RouteSource;
-use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
-use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::publisher::sources;
+use routing::source::RouteSource;
+use routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
+use routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::types::sources::SourceSettings;
+use routing::types::{SERVICE, Watched};
 use serde_json::Value;
 
 use super::{Manifest, validation};

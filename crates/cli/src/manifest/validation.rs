@@ -5,7 +5,7 @@ use std::fmt;
 
 use kinds::names;
 use kinds::spelling::nearest;
-use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
+use routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
 use sandbox::kubernetes::{Reason, Status};
 use serde_json::Value;
 

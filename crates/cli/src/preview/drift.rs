@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::token::Secret;
 use kinds::{Kind, Reason, Resource};
 use kube::Client;
+use model::dns::HostOutcome;
+use model::placeholder::is_placeholder_id;
+use model::policy::{is_frozen_account, is_paused};
+use model::resources::account_kind;
+use model::{FieldDiff, MemberId, Request, Write};
 use operator::Transport;
 use operator::preview::{Extent, Preview, RoutingObjects, Scope, World, preview};
-use plan::dns::HostOutcome;
-use plan::model::placeholder::is_placeholder_id;
-use plan::model::policy::{is_frozen_account, is_paused};
-use plan::model::resources::account_kind;
-use plan::model::{FieldDiff, MemberId, Request, Write};
-use plan::routing::index::preview::Routes;
-use plan::routing::model::Watched;
-use plan::routing::source::gateway::objects::HTTP_ROUTE;
+use routing::index::preview::Routes;
+use routing::source::gateway::objects::HTTP_ROUTE;
+use routing::types::Watched;
 
 use super::routes::{RoutingPlan, called};
 use crate::cluster::Snapshot;
@@ -67,7 +67,7 @@ impl Drift {
         drift.add_writes(&found, snapshot);
         drift.add_failures(&found, snapshot);
         let published =
-            found.published.iter().filter(|(_, change)| change.action != plan::audit::Action::Delete);
+            found.published.iter().filter(|(_, change)| change.action != model::audit::Action::Delete);
         drift.others.extend(published.map(|(publisher, change)| {
             format!("the {} record {} of {publisher}", change.object_type, change.object)
         }));
@@ -89,7 +89,7 @@ impl Drift {
                     Write::Create(_) if !kind.traits().is_credential => {
                         self.resources.insert(part.member.clone(), Difference::Deleted);
                     }
-                    Write::Create(_) if !plan::shape::replaces_working_token(&part.why) => {
+                    Write::Create(_) if !resources::shape::replaces_working_token(&part.why) => {
                         self.resources.insert(part.member.clone(), Difference::Revoked);
                     }
                     Write::Update(..) | Write::Move(_) if !diffs.is_empty() => {

@@ -8,9 +8,9 @@ use kinds::table::Source;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use kube::api::{Api, ApiResource, DynamicObject};
+use model::MemberId;
 use operator::cache::object::{self, Object};
 use operator::cache::scope::EVERYWHERE;
-use plan::MemberId;
 use serde_json::{Value, json};
 
 use crate::cluster::list::{self, list};

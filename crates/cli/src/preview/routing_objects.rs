@@ -8,14 +8,14 @@ use kinds::names::gateway::{GROUP, PUBLISH_THROUGH};
 use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
+use model::placeholder::placeholder_id;
+use model::{MemberId, RouteKey};
 use operator::cache::object::{self, Object};
 use operator::preview::{Extent, RoutingObjects};
-use plan::model::placeholder::placeholder_id;
-use plan::routing::model::{Objects, Role, RoutingConfig, SERVICE, Selection, Watched};
-use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, REFERENCE_GRANT};
-use plan::routing::source::ingress::INGRESS_CLASS;
-use plan::routing::source::{RouteSource, Topology};
-use plan::{MemberId, RouteKey};
+use routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, REFERENCE_GRANT};
+use routing::source::ingress::INGRESS_CLASS;
+use routing::source::{RouteSource, Topology};
+use routing::types::{Objects, Role, RoutingConfig, SERVICE, Selection, Watched};
 use serde_json::{Value, json};
 
 use super::routes::label;
@@ -139,7 +139,7 @@ impl PlannedRoutes {
 
     /// The ID of the tunnel that an earlier Gateway with this key has left in Cloudflare.
     pub(crate) fn retained_tunnel(&self, gateway: &Key) -> Option<&str> {
-        plan::routing::model::recorded_tunnels::of_gateway(&self.live.lease, gateway)
+        routing::types::recorded_tunnels::of_gateway(&self.live.lease, gateway)
     }
 
     /// The cluster's current version of an object.

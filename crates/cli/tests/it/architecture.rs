@@ -42,6 +42,14 @@ fn sources(folder: &str) -> Vec<(String, String)> {
     found
 }
 
+/// The crates that decide what kflare reads, writes and reports.
+pub(crate) const ENGINES: [&str; 4] = ["model", "resources", "routing", "trace"];
+
+/// The code of the [`ENGINES`] and of these other crates.
+fn code_of_engines(others: &[&str]) -> Vec<(String, String)> {
+    ENGINES.iter().chain(others).flat_map(|name| code_of(name)).collect()
+}
+
 /// Where a file's own unit tests begin; they stand at its end. Tests in a file of their own cut nothing.
 const TESTS_BEGIN: &str = "#[cfg(test)]\nmod tests {";
 
@@ -84,15 +92,14 @@ fn only_kinds_and_the_shapes_ask_for_the_shape_of_a_kind() {
     let of_table = ["routes.whole.", "routes.ruleset.", "routes.upload."];
     let of_member = ["progress.rule.", "progress.upload."];
     let words: Vec<_> = of_kind.into_iter().chain(of_table).chain(of_member).map(str::to_owned).collect();
-    let mut code: Vec<_> =
-        ["plan", "operator", "harness", "lab", "cli", "../xtask"].into_iter().flat_map(code_of).collect();
-    code.retain(|(path, _)| !path.starts_with("crates/plan/src/shape/"));
-    assert_eq!(lines_with(&code, &words), [""; 0], "use Kind::traits or plan::shape::of instead");
+    let mut code = code_of_engines(&["operator", "harness", "lab", "cli", "../xtask"]);
+    code.retain(|(path, _)| !path.starts_with("crates/resources/src/shape/"));
+    assert_eq!(lines_with(&code, &words), [""; 0], "use Kind::traits or resources::shape::of instead");
 }
 
-/// The lines outside `plan::dns` that find out by themselves who holds a hostname.
+/// The lines outside `model::dns` that find out by themselves who holds a hostname.
 fn own_ideas_of_holders(mut code: Vec<(String, String)>) -> Vec<String> {
-    code.retain(|(path, _)| !path.starts_with("crates/plan/src/dns/"));
+    code.retain(|(path, _)| !path.starts_with("crates/model/src/dns/"));
     let words = ["MARK_PREFIX", "HERITAGE", "_ctic_managed", "heritage=", ".is_claimed", "[\"host\","];
     let mut lines = lines_with(&code, &words.map(str::to_owned));
     // This one is about tunnels.
@@ -102,9 +109,9 @@ fn own_ideas_of_holders(mut code: Vec<(String, String)>) -> Vec<String> {
 
 #[test]
 fn only_dns_finds_the_holders_of_a_hostname() {
-    assert_eq!(own_ideas_of_holders(code_of("plan")), [""; 0], "ask plan::dns::Holders instead");
-    let mut moved = code_of("plan");
-    moved.iter_mut().for_each(|(path, _)| *path = path.replace("src/dns/", "src/elsewhere/"));
+    assert_eq!(own_ideas_of_holders(code_of_engines(&[])), [""; 0], "ask model::dns::Holders instead");
+    let mut moved = code_of_engines(&[]);
+    moved.iter_mut().for_each(|(path, _)| *path = path.replace("model/src/dns/", "model/src/elsewhere/"));
     let found = own_ideas_of_holders(moved).join("\n");
     for word in ["MARK_PREFIX", "HERITAGE", ".is_claimed", "hash(&[\"host\""] {
         assert!(found.contains(word), "the check would miss {word}");
@@ -119,15 +126,14 @@ fn the_engine_spells_out_no_kind() {
         .filter_map(|table| Some(table.lines().find_map(|line| line.strip_prefix("kind = "))?.to_owned()))
         .collect();
     assert!(names.contains(&"\"Zone\"".to_owned()), "{names:?}");
-    let engine: Vec<_> = ["plan", "operator"].iter().flat_map(|name| code_of(name)).collect();
+    let engine = code_of_engines(&["operator"]);
     assert_eq!(lines_with(&engine, &names), [""; 0]);
 }
 
 #[test]
 fn names_on_the_wire_stand_in_one_module() {
-    let elsewhere: Vec<_> = ["cf-api", "cli", "harness", "kinds", "lab", "operator", "plan"]
-        .iter()
-        .flat_map(|name| code_of(name))
+    let elsewhere: Vec<_> = code_of_engines(&["cf-api", "cli", "harness", "kinds", "lab", "operator"])
+        .into_iter()
         .filter(|(path, _)| !path.contains("kinds/src/names/") && !path.contains("/generated/"))
         // Seeds and checkers play users, who spell names out.
         .filter(|(path, _)| !path.contains("lab/src/simulation/") && !path.contains("harness/src/checker/"))

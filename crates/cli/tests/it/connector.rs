@@ -1,4 +1,4 @@
-//! Tests `plan::connector` against the sandbox's independently written API server. The cloudflared objects left by
+//! Tests `routing::connector` against the sandbox's independently written API server. The cloudflared objects left by
 //! STRRL's ingress controller are adopted with server-side apply, while simulated controllers replace Pods whenever a
 //! template changes.
 
@@ -7,8 +7,8 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use http::{Method, Request};
 use http_body_util::{BodyExt, Full};
-use plan::Lookup;
-use plan::connector::{
+use model::Lookup;
+use routing::connector::{
     Apply, Contention, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner,
     Replicas, Settings, Step, Target, TokenHash, decide,
 };
@@ -170,7 +170,7 @@ fn by_hand() -> Value {
 }
 
 fn situations() -> Vec<Value> {
-    let data = include_str!("../../../plan/testdata/old_connectors.json");
+    let data = include_str!("../../../routing/testdata/old_connectors.json");
     serde_json::from_str(data).unwrap()
 }
 

@@ -5,25 +5,31 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::Command;
 
-/// Our packages: every crate of the workspace.
-const OURS: &[&str] = &[
-    "cf-api", "kflare", "fuzz", "harness", "kindgen", "kinds", "lab", "operator", "plan", "sandbox", "xtask",
-];
+/// The crates that decide, and do no I/O.
+const PURE: [&str; 6] = ["cf-api", "kinds", "model", "resources", "routing", "trace"];
 
 /// The workspace crates that each crate may depend on. A new edge needs an entry in docs/dev/design-decisions.md.
-const EDGES: &[(&str, &[&str])] = &[
+const EDGES: &[(&str, &[&[&str]])] = &[
     ("cf-api", &[]),
-    ("kflare", &["cf-api", "harness", "kinds", "operator", "plan", "sandbox"]),
-    ("fuzz", &["cf-api", "harness", "kflare", "kinds", "plan", "sandbox"]),
-    ("harness", &["cf-api", "kinds", "operator", "plan", "sandbox"]),
-    ("kindgen", &[]),
     ("kinds", &[]),
-    ("lab", &["cf-api", "harness", "kflare", "kinds", "operator", "plan", "sandbox"]),
-    ("operator", &["cf-api", "kinds", "plan"]),
-    ("plan", &["cf-api", "kinds"]),
+    ("model", &[&["cf-api", "kinds"]]),
+    ("resources", &[&["cf-api", "kinds", "model"]]),
+    ("routing", &[&["cf-api", "kinds", "model"]]),
+    ("trace", &[&["cf-api", "kinds", "model", "resources", "routing"]]),
+    ("operator", &[&PURE]),
     ("sandbox", &[]),
-    ("xtask", &["kindgen"]),
+    ("harness", &[&PURE, &["operator", "sandbox"]]),
+    ("kflare", &[&PURE, &["harness", "operator", "sandbox"]]),
+    ("lab", &[&PURE, &["harness", "kflare", "operator", "sandbox"]]),
+    ("fuzz", &[&PURE, &["harness", "kflare", "sandbox"]]),
+    ("kindgen", &[]),
+    ("xtask", &[&["kindgen"]]),
 ];
+
+/// Every crate of the workspace.
+fn ours() -> impl Iterator<Item = &'static str> {
+    EDGES.iter().map(|(package, _)| *package)
+}
 
 /// What waits, sends, logs or draws lots.
 const EFFECTS: &[&str] = &[
@@ -90,14 +96,14 @@ fn crates_name_only_what_the_architecture_lets_them() {
     for (package, allowed) in EDGES {
         let direct = tree(package, &["--edges", "normal,build", "--depth", "1"]);
         let beyond: Vec<_> =
-            OURS.iter().filter(|name| direct.contains(**name) && !allowed.contains(name)).collect();
+            ours().filter(|name| direct.contains(*name) && !allowed.concat().contains(name)).collect();
         assert!(beyond.is_empty(), "{package} names {beyond:?}");
     }
 }
 
 #[test]
-fn plan_cf_api_and_kinds_reach_nothing_that_has_effects() {
-    for package in ["kinds", "cf-api", "plan"] {
+fn the_crates_that_decide_reach_nothing_that_has_effects() {
+    for package in PURE {
         reaches_none(package, &reached(package), EFFECTS);
     }
 }
@@ -106,7 +112,7 @@ fn plan_cf_api_and_kinds_reach_nothing_that_has_effects() {
 fn the_sandbox_imports_nothing_of_ours() {
     // Its tests too: a witness that is examined with our own code proves nothing.
     let reached = tree("sandbox", &["--edges", "normal,build,dev"]);
-    let others: Vec<&str> = OURS.iter().copied().filter(|name| *name != "sandbox").collect();
+    let others: Vec<&str> = ours().filter(|name| *name != "sandbox").collect();
     reaches_none("sandbox", &reached, &others);
     reaches_none("sandbox", &reached, &["k8s-openapi", "kube", "kube-client", "kube-core", "kube-runtime"]);
 }
@@ -118,8 +124,7 @@ fn the_shipped_binary_has_nothing_that_only_developers_run() {
 
 #[test]
 fn the_cel_engine_stays_in_the_sandbox() {
-    for package in OURS.iter().filter(|name| !["kflare", "fuzz", "harness", "lab", "sandbox"].contains(name))
-    {
+    for package in ours().filter(|name| !["kflare", "fuzz", "harness", "lab", "sandbox"].contains(name)) {
         reaches_none(package, &reached(package), &["kube-cel", "cel"]);
     }
     let direct = tree("kflare", &["--edges", "normal,build", "--depth", "1"]);
@@ -162,5 +167,4 @@ fn every_crate_of_the_workspace_has_its_edges_here() {
     assert!(crates.remove("cli") && crates.insert("kflare".to_owned()));
     let known: BTreeSet<String> = EDGES.iter().map(|(package, _)| (*package).to_owned()).collect();
     assert_eq!(crates, known);
-    assert!(OURS.iter().all(|name| known.contains(*name)));
 }

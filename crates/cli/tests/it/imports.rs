@@ -4,11 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::sync::Mutex;
 
-use crate::architecture::code_of;
+use crate::architecture::{ENGINES, code_of};
 use crate::repository::root;
 
 /// The most files that may import each other. A reader has to keep them all in mind at once.
 const CYCLE_MAX: usize = 10;
+
+/// Stands in a list of ARCHITECTURE.md for the modules that it does not name.
+const OTHERS: &str = "*";
 
 /// For each module, the modules that define what it uses. A module is a path such as `routing::dns::`.
 type Graph = BTreeMap<String, BTreeSet<String>>;
@@ -90,14 +93,17 @@ fn graph(files: &[(String, String)]) -> Graph {
     files.iter().map(uses).collect()
 }
 
-/// The imports below `parent` that go against the `order` of its modules.
-fn upward(graph: &Graph, parent: &str, order: &[&str]) -> Vec<String> {
+/// The imports that go against the `order` of a crate's modules.
+fn upward(graph: &Graph, order: &[&str]) -> Vec<String> {
     let position = |module: &str| {
-        let path = module.strip_prefix(parent).filter(|it| !it.is_empty())?;
+        if module.is_empty() {
+            return None;
+        }
         // A submodule may have its own place, as `dns::permit` has.
-        let listed = order.iter().enumerate().filter(|(_, name)| path.starts_with(&format!("{name}::")));
-        let longest = listed.max_by_key(|(_, name)| name.len());
-        Some(longest.unwrap_or_else(|| panic!("add {parent}{path} to ARCHITECTURE.md")).0)
+        let listed = order.iter().enumerate().filter(|(_, name)| module.starts_with(&format!("{name}::")));
+        let longest = listed.max_by_key(|(_, name)| name.len()).map(|(place, _)| place);
+        let place = longest.or(order.iter().position(|name| *name == OTHERS));
+        Some(place.unwrap_or_else(|| panic!("add {module} to ARCHITECTURE.md")))
     };
     let edges = graph.iter().flat_map(|(from, all)| all.iter().map(move |to| (from, to)));
     let wrong = edges.filter(|(from, to)| position(from).is_some_and(|own| position(to) > Some(own)));
@@ -141,15 +147,13 @@ fn modules_import_in_the_order_that_the_architecture_shows() {
     for list in lists.split("\n\n") {
         let (title, lines) = list.split_once('\n').unwrap();
         let names = lines.lines().flat_map(|line| line.trim().split("  ").next().unwrap().split(", "));
-        let (name, parent) =
-            title.split_once("::").map_or((title, String::new()), |(a, b)| (a, format!("{b}::")));
-        let (graph, order) = (graph_of(name), Vec::from_iter(names));
-        assert_eq!(upward(&graph, &parent, &order), [""; 0], "move what they need into an earlier module");
-        let gone = order.iter().filter(|it| !graph.contains_key(&format!("{parent}{it}::")));
+        let (graph, order) = (graph_of(title), Vec::from_iter(names));
+        assert_eq!(upward(&graph, &order), [""; 0], "move what they need into an earlier module");
+        let gone = order.iter().filter(|name| **name != OTHERS && !graph.contains_key(&format!("{name}::")));
         assert_eq!(gone.collect::<Vec<_>>(), [&""; 0], "{title} has no such modules");
         checked.push(title);
     }
-    assert_eq!(checked, ["plan", "plan::routing", "operator", "cli"]);
+    assert_eq!(checked, ["model", "resources", "routing", "operator", "cli"]);
 }
 
 #[test]
@@ -172,13 +176,14 @@ fn no_command_imports_the_harness_except_the_sandbox() {
 
 /// A judge that shared code with kflare would share its mistakes.
 #[test]
-fn the_simulated_edge_imports_neither_plan_nor_operator() {
+fn the_simulated_edge_imports_neither_an_engine_nor_the_operator() {
     let mut files = code_of("harness");
     files.retain(|(path, _)| path.contains("/src/edge/"));
     assert!(!files.is_empty());
     for (file, code) in files {
-        // The rest of the harness imports both.
-        let forbidden = ["plan::", "operator::", "crate::", "super::super::"];
+        // The rest of the harness imports them.
+        let forbidden =
+            ["model::", "resources::", "routing::", "trace::", "operator::", "crate::", "super::super::"];
         let found =
             paths(&code).into_iter().find(|(path, _)| forbidden.iter().any(|start| path.starts_with(start)));
         assert_eq!(found, None, "in {file}");
@@ -187,7 +192,7 @@ fn the_simulated_edge_imports_neither_plan_nor_operator() {
 
 #[test]
 fn import_cycles_are_small() {
-    for name in ["kinds", "cf-api", "plan", "operator", "cli"] {
+    for name in ENGINES.into_iter().chain(["kinds", "cf-api", "operator", "cli"]) {
         let graph = graph_of(name);
         assert_eq!(cycles(&graph).into_iter().find(|it| it.len() > CYCLE_MAX), None, "in {name}");
     }
@@ -205,7 +210,7 @@ fn an_import_is_found_through_a_list_a_reexport_and_a_full_path() {
             ("b/inner", "use crate::a;"),
         ];
         let graph = graph(&files.map(|(name, code)| (format!("x/src/{name}.rs"), code.to_owned())));
-        assert_eq!(upward(&graph, "", &["a", "b"]), ["a:: uses b::inner::"], "{code}");
+        assert_eq!(upward(&graph, &["a", "b"]), ["a:: uses b::inner::"], "{code}");
         assert_eq!(cycles(&graph).iter().map(Vec::len).max(), Some(2));
     }
 }

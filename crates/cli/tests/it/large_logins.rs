@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use harness::scenario::{Mode, Runner, Script, simulate};
-use plan::limits::{ALL_LOGIN_ADDRESSES_MAX, LOGIN_ADDRESSES_MAX};
+use model::limits::{ALL_LOGIN_ADDRESSES_MAX, LOGIN_ADDRESSES_MAX};
 use serde_json::{Value, json};
 
 const SETUP: &str = "world ingress=account resources=routing

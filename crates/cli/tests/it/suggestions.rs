@@ -71,7 +71,7 @@ fn unquoted(text: &str) -> Vec<&str> {
 #[test]
 fn each_value_in_a_suggested_command_is_quoted() {
     let (mut files, mut faults) = (Vec::new(), Vec::new());
-    for name in ["cli", "kinds", "operator", "plan"] {
+    for name in crate::architecture::ENGINES.into_iter().chain(["cli", "kinds", "operator"]) {
         sources(&root().join("crates").join(name).join("src"), &mut files);
     }
     for file in files {

@@ -1,5 +1,5 @@
 //! The history of a simulated run, for the checkers to query: every version of every Kubernetes object, and every
-//! change in Cloudflare. It is built from the sandbox's own logs, independently of the `plan` crate.
+//! change in Cloudflare. It is built from the sandbox's own logs, independently of kflare.
 
 use std::collections::{BTreeMap, BTreeSet};
 

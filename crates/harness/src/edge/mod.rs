@@ -4,7 +4,7 @@
 //! The status code is the one that Cloudflare or cloudflared would return. The request is never forwarded to a Service,
 //! and no state is changed. Rules are matched by the model of cloudflared in the `kinds` crate.
 //!
-//! The simulation compares kflare's verdicts with these responses, so this module uses neither `plan` nor `operator`.
+//! The simulation compares kflare's verdicts with these responses, so this module uses neither an engine nor `operator`.
 //!
 //! Each rule names its source. "Docs" is a page of developers.cloudflare.com, and "cloudflared" a file of that
 //! repository. A rule without a source says so. `tests/sources` holds the edge to the facts of these sources.

@@ -4,12 +4,11 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use plan::routing::model::HostOwnership;
+use routing::types::HostOwnership;
 use sandbox::fault::Fault;
 use serde_json::Value;
 
-use crate::world::Flags;
-use crate::world::{ClusterSpec, CrashPoint, DefaultTunnelFlags, GatewayApi, ResourceType, Side};
+use crate::world::{ClusterSpec, CrashPoint, DefaultTunnelFlags, Flags, GatewayApi, ResourceType, Side};
 
 /// A parsed scenario.
 #[derive(Clone, Debug)]

@@ -2,7 +2,7 @@
 //! but these commands treat them as absent.
 
 use kinds::cloudflared::Configuration;
-use plan::routing::tunnel::dot_segments::{EMPTY_SEGMENTS, EXPRESSION};
+use routing::tunnel::dot_segments::{EMPTY_SEGMENTS, EXPRESSION};
 use sandbox::cloudflare::{ApiErrors, Cloudflare, Switches, Unconfigured};
 use serde_json::Value;
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 pub use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use operator::Portions;
-use plan::routing::model::HostOwnership;
+use routing::types::HostOwnership;
 use sandbox::cloudflare::{Cloudflare, Switches, Token};
 use sandbox::kubernetes::{ApiServer, SharedCrds, Status};
 use serde_json::{Value, json};

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use model::settings::Settings;
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
 use operator::config::RegistryConfig;
-use plan::model::settings::Settings;
 use serde_json::json;
 
 use super::fixture::TUNNEL;

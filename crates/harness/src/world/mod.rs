@@ -17,7 +17,7 @@ use std::cell::Cell;
 
 use jiff::{SignedDuration, Timestamp};
 use operator::{Config, Leadership, Operator, Transport};
-use plan::routing::model::HostOwnership;
+use routing::types::HostOwnership;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::{ApiServer, Status};

@@ -134,7 +134,7 @@ impl World {
                     return true;
                 }
                 count += 1;
-                let member = plan::MemberId::new(kind, kinds::Key::new(text("namespace"), text("name")));
+                let member = model::MemberId::new(kind, kinds::Key::new(text("namespace"), text("name")));
                 cache.version(&member) == Some(text("resourceVersion"))
             });
             has_seen && count == cache.all(kind.name).count()

@@ -6,15 +6,15 @@ use std::sync::Arc;
 use cf_api::token::Secret;
 use http::{HeaderName, HeaderValue, Request, Response};
 use kinds::names::ingress as names;
+use model::policy::Deletion;
 use operator::cloudflare::transport::{self, Transport};
 use operator::credentials::entropy::Entropy;
 use operator::{Config, LeaderConfig};
-use plan::connector::{ConnectorConfig, Pods, Replicas};
-use plan::model::policy::Deletion;
-use plan::routing::model::comment::Template;
-use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
-use plan::routing::model::domain_filter::{Domain, DomainFilter};
-use plan::routing::model::sources::SourceSettings;
+use routing::connector::{ConnectorConfig, Pods, Replicas};
+use routing::types::comment::Template;
+use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
+use routing::types::domain_filter::{Domain, DomainFilter};
+use routing::types::sources::SourceSettings;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::{CLIENT_HEADER, Cloudflare};
 use sandbox::kubernetes::ApiServer;
@@ -124,7 +124,7 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
             replicas: Replicas::Fixed(2),
             customization: None,
             owner: options.owned.then(|| OWNER.to_owned()),
-            token_interval: plan::limits::TUNNEL_TOKEN_TTL,
+            token_interval: model::limits::TUNNEL_TOKEN_TTL,
             pods: if options.pending { Pods::Run } else { Pods::Simulated },
         }),
     }

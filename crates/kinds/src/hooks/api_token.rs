@@ -1,4 +1,4 @@
-//! Hooks for APIToken. Its requests depend on what Cloudflare lists, so `plan::shape::token` builds them.
+//! Hooks for APIToken. Its requests depend on what Cloudflare lists, so `resources::shape::token` builds them.
 
 use serde_json::{Value, json};
 

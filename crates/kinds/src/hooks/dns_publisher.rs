@@ -1,4 +1,4 @@
-//! Hooks for DNSPublisher. `plan::publisher` reads its spec.
+//! Hooks for DNSPublisher. `routing::publisher` reads its spec.
 
 use super::dns_record;
 use crate::table::Hooks;

@@ -2,7 +2,7 @@
 
 use super::hooks::UploadHooks;
 
-/// The way in which Cloudflare stores the objects of a kind. Only this crate and `plan::shape` look at it. All other code
+/// The way in which Cloudflare stores the objects of a kind. Only this crate and `resources::shape` look at it. All other code
 /// asks for [`Traits`], so that a new shape does not change it.
 #[derive(Clone, Copy, Debug)]
 pub enum Shape {

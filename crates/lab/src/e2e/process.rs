@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use harness::world::{ACCOUNT, ACCOUNT_ID, DefaultTunnelFlags, Flags, OWNER, SECRET_NAMESPACE, TOKEN};
-use plan::routing::model::HostOwnership;
+use routing::types::HostOwnership;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout};

@@ -1,5 +1,5 @@
 //! Generated tests in virtual time: crash and fault sweeps over scenarios, random scenarios from seeds, and a load
-//! test. The checkers verify the documented guarantees, independently of how the `plan` crate implements them.
+//! test. The checkers verify the documented guarantees, independently of how kflare implements them.
 
 mod crash_sweep;
 mod fault_sweep;

@@ -12,7 +12,7 @@ use lab::simulation::{
     FIRST_PUBLISHER_SEED, all, request_log, run_seed, sweep,
 };
 use operator::preview::Visitors;
-use plan::trace::VisitorChange;
+use trace::VisitorChange;
 
 /// Seeds that are run here, and their budget; `.ci/full seeds` runs thousands of new ones.
 const SEEDS: u64 = 40;

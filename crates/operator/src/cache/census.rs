@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::{Kind, Reason, Resource};
-use plan::CredId;
-use plan::MemberId;
+use model::{CredId, MemberId};
 use serde_json::Value;
 
 use super::{Cache, object};

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kinds::Key;
-use plan::MemberId;
+use model::MemberId;
 
 use super::Cache;
 use crate::limits::CYCLE_SEARCH_MAX;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::{Key, Kind};
-use plan::model::{Claim, Labelled, MemberId};
+use model::{Claim, Labelled, MemberId};
 
 use super::Cache;
 use super::row::Row;

@@ -1,10 +1,10 @@
-//! Hands out what the cache has derived from each resource, mostly to `plan::trace`.
+//! Hands out what the cache has derived from each resource, mostly to `trace`.
 
 use std::sync::Arc;
 
 use kinds::names::routing::APPLICATION_KIND;
-use plan::MemberId;
-use plan::trace::ResourceFacts;
+use model::MemberId;
+use trace::ResourceFacts;
 
 use super::{Cache, Change};
 

@@ -4,8 +4,8 @@
 //! tunnel may use none of them, so the annotation on any one of them freezes everything in that account.
 
 use kinds::Key;
-use plan::model::resources::account_kind;
-use plan::{Member, MemberId};
+use model::resources::account_kind;
+use model::{Member, MemberId};
 
 use super::Cache;
 use super::row::Row;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use kinds::names::issued::LAST_REQUEST;
 use kinds::{Key, Kind, Resource};
-use plan::MemberId;
-use plan::model::resources::account_kind;
-use plan::registry::{Entry, Holdings, Registry, Role};
+use model::MemberId;
+use model::registry::{Entry, Holdings, Registry, Role};
+use model::resources::account_kind;
 
 use super::Cache;
 use crate::limits::CHAIN_MAX;

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
 use kinds::{Key, Kind, Reason, Resource};
-use plan::MemberId;
-use plan::dns::namespaces::{HolderTable, HostHolder};
-use plan::model::former_holders::HostRequest;
-use plan::routing::model::zone_kind;
-use plan::shape::address_name;
+use model::MemberId;
+use model::dns::namespaces::{HolderTable, HostHolder};
+use model::former_holders::HostRequest;
+use model::resources::zone_kind;
+use resources::shape::address_name;
 
 use super::{Cache, Change, ObjectSummary};
 

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use kinds::table::Source;
-use plan::MemberId;
+use model::MemberId;
 
 use super::Cache;
 

@@ -22,9 +22,9 @@ use std::sync::{Arc, OnceLock};
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
-pub use plan::model::version::{Source, is_newer};
-use plan::model::{CreateIntent, Lookup, MemberId, Settings};
-use plan::publisher::sources::{Sources, uses};
+pub use model::version::{Source, is_newer};
+use model::{CreateIntent, Lookup, MemberId, Settings};
+use routing::publisher::sources::{Sources, uses};
 
 use self::inputs::InUse;
 use self::row::Row;
@@ -77,7 +77,7 @@ pub struct Change {
     /// The summary after the change, or `None` for a deleted object.
     pub after: Option<ObjectSummary>,
     /// What a trace knew of the object before the change.
-    pub former_facts: Option<Arc<plan::trace::ResourceFacts>>,
+    pub former_facts: Option<Arc<trace::ResourceFacts>>,
 }
 
 #[derive(Debug)]
@@ -111,7 +111,7 @@ pub struct Cache {
     unwatched_uses: BTreeSet<(u64, MemberId)>,
     /// The ID of the record that each deleted DNSRecord has offered to the next writer of its name, and since when.
     pub(crate) offered_records: BTreeMap<Key, (String, Timestamp)>,
-    /// See [`plan::model::former_holders::FormerHolders::left_behind`].
+    /// See [`model::former_holders::FormerHolders::left_behind`].
     pub(crate) left_behind: BTreeSet<String>,
     stores: BTreeMap<&'static str, Store>,
     children: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,

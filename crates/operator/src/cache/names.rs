@@ -3,7 +3,7 @@
 use kinds::json::{items, text};
 use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Kind, Resource};
-use plan::MemberId;
+use model::MemberId;
 
 use super::{Cache, Change, ObjectSummary};
 

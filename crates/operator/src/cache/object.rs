@@ -14,10 +14,10 @@ use kinds::table::{Scope, SecretReference};
 use kinds::{Key, Kind, Reason, Resource, names};
 use kube::core::{ApiResource, DynamicResourceScope, GroupVersionKind};
 use kube::{Api, Client};
-use plan::connector::Target;
-use plan::model::finding::{Remark, has_remark};
-use plan::model::rollback::has_lost_fields;
-use plan::routing::model::watched::Watched;
+use model::finding::{Remark, has_remark};
+use model::rollback::has_lost_fields;
+use routing::connector::Target;
+use routing::types::watched::Watched;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -148,7 +148,7 @@ pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     let is_usable = (resource.has_reason(Reason::DriftDetected), has_remark(resource, Remark::NotApplied));
     let state = (resource.ready(), is_usable, has_lost_fields(resource));
     // A policy that is misplaced on an account protects the account's resources.
-    let policies = kind.secret.map(|_| plan::protective::on_account(&resource.metadata).count());
+    let policies = kind.secret.map(|_| model::protective::on_account(&resource.metadata).count());
     digest(&(uid, generation, resource.is_deleting(), state, known_object(kind, resource), policies))
 }
 
@@ -239,7 +239,7 @@ pub fn labels(meta: &ObjectMeta) -> BTreeMap<String, String> {
 /// The labels of a Namespace, with its protective annotations.
 #[must_use]
 pub fn namespace_labels(metadata: &ObjectMeta) -> BTreeMap<String, String> {
-    plan::protective::namespace_labels(meta(metadata.clone()))
+    model::protective::namespace_labels(meta(metadata.clone()))
 }
 
 /// Hashes a value's JSON. The hash is stable within one process. Maps are sorted, so equal values have equal JSON.

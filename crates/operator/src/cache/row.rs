@@ -6,10 +6,10 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Reason, Resource, names, table};
 use lz4_flex::block::{compress_prepend_size_with_dict, decompress_size_prepended_with_dict};
-use plan::model::{CreateIntent, policy};
-use plan::registry::Role;
-use plan::trace::ResourceFacts;
+use model::registry::Role;
+use model::{CreateIntent, policy};
 use serde_json::Value;
+use trace::ResourceFacts;
 
 use super::ObjectSummary;
 use super::census::Readiness;
@@ -131,7 +131,7 @@ impl Row {
                 shared_spec: object::shared_spec(kind, resource),
                 claim,
                 ready_generation: resource.observed_generation().filter(|_| ready),
-                synced: object::digest(&resource.status[plan::model::snapshot::SYNCED_HASH]),
+                synced: object::digest(&resource.status[model::snapshot::SYNCED_HASH]),
                 wants: object::wants(kind, resource),
                 references: kind.dependencies(resource).into(),
                 lists: kind.lists(resource).into(),
@@ -141,14 +141,14 @@ impl Row {
                     .map(Box::from),
                 awaits: kind.after.is_some_and(|(_, reason)| resource.has_reason(reason))
                     || resource.has_reason(Reason::HostNotAllowed),
-                is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
+                is_awaited: model::awaited::is_expected(resource) && !is_in_place,
                 reconcile_at: resource.annotation(names::RECONCILE_AT).map(|value| object::digest(&value)),
-                lacks_first_items: plan::shape::lacks_first_items(kind, resource),
+                lacks_first_items: resources::shape::lacks_first_items(kind, resource),
                 frozen_account: is_frozen.then(|| external.clone()).flatten(),
             },
             phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(shared),
-            has_managed: plan::model::snapshot::has_managed(kind, resource),
+            has_managed: model::snapshot::has_managed(kind, resource),
             role: role(kind, resource),
             takes: resource.annotation(names::TAKE_FROM).is_some(),
             is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(resource),
@@ -197,7 +197,7 @@ fn inputs(kind: &'static Kind, resource: &Resource, source: table::Source) -> im
 /// An observer holds nothing, but other resources may have their objects inside a shared one.
 fn role(kind: &Kind, resource: &Resource) -> Option<Role> {
     if policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY))
-        && !plan::model::snapshot::has_managed(kind, resource)
+        && !model::snapshot::has_managed(kind, resource)
     {
         return kind.is_shared().then_some(Role::Refers);
     }

@@ -1,6 +1,6 @@
 //! Answers the cache's questions about rules: their phase, and the lists that their expressions use.
 
-use plan::MemberId;
+use model::MemberId;
 
 use super::row::Row;
 use super::{Cache, Change};

@@ -6,8 +6,8 @@ use kinds::json::{items, text};
 use kinds::{Kind, Resource};
 use kube::core::{ApiResource, DynamicResourceScope, PartialObjectMeta};
 use kube::{Api, Client};
-use plan::model::access::selects;
-use plan::routing::model::watched::{WatchScope, Watched};
+use model::access::selects;
+use routing::types::watched::{WatchScope, Watched};
 use serde_json::Value;
 
 use super::object::watched_resource;

@@ -3,7 +3,7 @@
 use k8s_openapi::api::discovery::v1::{Endpoint, EndpointSlice};
 use kinds::Key;
 use kube::ResourceExt;
-use plan::trace::Slice;
+use trace::Slice;
 
 /// The label with the name of a slice's Service.
 const SERVICE_LABEL: &str = "kubernetes.io/service-name";

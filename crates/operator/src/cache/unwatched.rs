@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use kinds::{Key, Kind, Resource};
-use plan::MemberId;
+use model::MemberId;
 
 use super::{Cache, object};
 

@@ -9,7 +9,7 @@ use cf_api::ip_limit::IpRateLimiter;
 use cf_api::limits::OWN_LIMIT;
 use cf_api::token::{Fingerprint, Secret};
 use kinds::Resource;
-use plan::CredId;
+use model::CredId;
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
 

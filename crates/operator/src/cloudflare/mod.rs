@@ -2,7 +2,7 @@
 //!
 //! Each token has a request budget, a client-side rate limit that is shared by all reconciles. While Cloudflare blocks a
 //! token for long, its requests fail with that 429 unsent. The client repeats a request only if Cloudflare may have refused
-//! its API version; otherwise `plan` decides whether that is safe.
+//! its API version; otherwise the engine decides whether that is safe.
 
 pub mod budgets;
 mod recent_writes;
@@ -24,9 +24,8 @@ use http::HeaderMap;
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HeaderValue, USER_AGENT};
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use kinds::table::Paging;
-use plan::CredId;
-use plan::limits::SILENT_WAIT_MAX;
-use plan::model::received;
+use model::limits::SILENT_WAIT_MAX;
+use model::{CredId, received};
 use tokio::time::Instant;
 use tower::ServiceExt;
 
@@ -119,7 +118,7 @@ impl Cloudflare {
         Self { budgets, ..self }
     }
 
-    /// Makes the client refuse every write. It backs up `plan`, which plans none under `--observe-only`.
+    /// Makes the client refuse every write. It backs up the engines, which plan none under `--observe-only`.
     #[must_use]
     pub fn read_only(self, is_read_only: bool) -> Self {
         Self { is_read_only, ..self }

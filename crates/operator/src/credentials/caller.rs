@@ -9,7 +9,7 @@ use cf_api::token::{Secret, TokenError};
 use futures::future::BoxFuture;
 use kinds::Key;
 use kinds::names::TOKEN_VARIABLE;
-use plan::model::message::listed;
+use model::message::listed;
 
 /// Reads the account with this ID, and returns why that failed.
 pub type AccountRead = Box<dyn Fn(Secret, String) -> BoxFuture<'static, Result<(), String>> + Send + Sync>;

@@ -1,5 +1,5 @@
 //! Records when this process first saw each API token. A new token takes a while to propagate within Cloudflare, so the
-//! `plan` crate retries authorization errors for a recently seen token.
+//! `resources` crate retries authorization errors for a recently seen token.
 //!
 //! Only fingerprints and times are stored, never the tokens.
 

@@ -1,7 +1,7 @@
 //! Reads Cloudflare API tokens from Kubernetes Secrets when a reconcile needs them.
 //!
 //! Concurrent reconciles share one read, and its result is discarded after a few seconds, so a rotated token takes
-//! effect without a restart. The `plan` crate decides how to handle a missing or malformed token.
+//! effect without a restart. The `resources` crate decides how to handle a missing or malformed token.
 
 pub mod caller;
 pub mod entropy;
@@ -17,7 +17,7 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
 use kinds::{Key, Resource};
 use kube::{Api, Client};
-use plan::model::{CredId, Credential, ExistingSecret, Lookup, namespace_owner};
+use model::{CredId, Credential, ExistingSecret, Lookup, namespace_owner};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 

@@ -11,7 +11,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::{CredId, MemberId};
+use model::{CredId, MemberId};
 
 /// The evidence from one reconcile about a member's API token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The host check: compares the way of each host with Cloudflare, and reports the differences. It writes nothing there, and
 //! wakes no reconcile, because a host may have been closed on purpose.
 //!
-//! `reader` fetches, `plan::trace::HostChecks` decides, and `report` writes the Events and the Lease.
+//! `reader` fetches, `trace::HostChecks` decides, and `report` writes the Events and the Lease.
 
 pub(crate) mod reader;
 mod report;
@@ -10,10 +10,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::trace::declared::Declared;
-use plan::trace::{Facts, HostCheck, HostChecks, Step, Unread, shortest_pause};
+use model::finding::Step;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, sleep_until};
+use trace::declared::Declared;
+use trace::{Facts, HostCheck, HostChecks, Unread, shortest_pause};
 
 use self::reader::{HostReader, View};
 use self::report::Reporter;

@@ -9,11 +9,12 @@ use kinds::names::routing::{
     APPLICATION_KIND, BUCKET_KIND, PAGES_KIND, POOL_KIND, PUBLISHER_KIND, TUNNEL_KIND, WORKER_KIND,
 };
 use kinds::{Key, Kind, Resource};
-use plan::model::{CredId, MemberId, Read, ReadFault, ReadResponse, ReadTarget, unexpected_response};
-use plan::routing::model::{DefaultTunnelAccess, RoutingConfig, account_kind, zone_kind};
-use plan::trace::Facts;
-use plan::trace::live::{Credential, Live, LiveRead, Wanted};
+use model::resources::{account_kind, zone_kind};
+use model::{CredId, MemberId, Read, ReadFault, ReadResponse, ReadTarget, unexpected_response};
+use routing::types::{DefaultTunnelAccess, RoutingConfig};
 use tokio::time::Instant;
+use trace::Facts;
+use trace::live::{Credential, Live, LiveRead, Wanted};
 
 use crate::cloudflare::{CallError, CallOptions, pages};
 use crate::credentials::{Tokens, flag_token};

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource, names};
 use kube::core::ApiResource;
-use plan::model::{Event, MemberId};
-use plan::publisher::sources;
-use plan::routing::model::Watched;
-use plan::routing::model::events::resolved_note;
-use plan::trace::{Checked, HostCheck};
+use model::{Event, MemberId};
+use routing::publisher::sources;
+use routing::types::Watched;
+use routing::types::events::resolved_note;
 use tokio::time::{Instant, timeout};
+use trace::{Checked, HostCheck};
 
 use crate::cache::object::{api_resource, watched_resource};
 use crate::limits::HOST_CHECK_REPEAT;

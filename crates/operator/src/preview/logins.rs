@@ -3,8 +3,8 @@
 use cf_api::budget::Class;
 use cf_api::token::Secret;
 use kube::Client;
-use plan::trace::Facts;
-use plan::trace::live::Live;
+use trace::Facts;
+use trace::live::Live;
 
 use super::read_only::{self, Count};
 use super::{World, context, shared};

@@ -26,20 +26,20 @@ use std::time::Duration;
 
 use kinds::{Key, Kind, Reason, Resource};
 use kube::Client;
-use plan::audit::ChangeRecord;
-use plan::model::{Act, Hold, MemberId, Projection, UnitKey};
-use plan::publisher::Sources;
-use plan::routing::index::Index;
-use plan::routing::index::preview::Routes;
-use plan::routing::index::view::RoutingView;
-use plan::shape::Losses;
+use model::audit::ChangeRecord;
+use model::{Act, Hold, MemberId, Projection, Source, UnitKey};
+use resources::shape::Losses;
+use routing::index::Index;
+use routing::index::preview::Routes;
+use routing::index::view::RoutingView;
+use routing::publisher::Sources;
 use tokio::time::Instant;
 
 pub use self::logins::{GivenToken, read_logins};
 pub use self::read_only::Secrets;
 pub use self::routing_objects::{Extent, RoutingObjects};
 pub use self::visitors::{Baseline, Ended, PredictedFacts, Visitors, read_hosts};
-use crate::cache::{Cache, Source};
+use crate::cache::Cache;
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
 use crate::config::Config;

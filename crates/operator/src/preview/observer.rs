@@ -1,14 +1,14 @@
 //! Compares the observed routes with Cloudflare, by a dry run in which they are managed, and publishes the result as
-//! Events. `plan::routing::index::observation` derives them.
+//! Events. `routing::index::observation` derives them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::Resource;
 use kube::Client;
-use plan::routing::index::{GatewayApi, Index, observation};
-use plan::routing::model::watched::Watched;
-use plan::{Event, Lookup, Request, RouteKey};
+use model::{Event, Lookup, Request, RouteKey};
+use routing::index::{GatewayApi, Index, observation};
+use routing::types::watched::Watched;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -131,7 +131,7 @@ impl Observer {
 /// Returns a value that changes with the routes and their Tunnels, or `None` if there is nothing to compare yet.
 fn version(state: &State) -> Option<(u64, Vec<String>)> {
     let ingresses = state.routing.as_ref()?.observed_version().filter(|_| state.is_synced())?;
-    let tunnels = state.cache.kinds().filter(|kind| plan::model::resources::names_tunnels(kind.name));
+    let tunnels = state.cache.kinds().filter(|kind| model::resources::names_tunnels(kind.name));
     let tunnels = tunnels.flat_map(|kind| state.cache.all(kind.name));
     Some((ingresses, tunnels.filter_map(|member| state.cache.version(&member).map(str::to_owned)).collect()))
 }

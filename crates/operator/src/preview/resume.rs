@@ -1,8 +1,8 @@
 //! Takes the pauses off the input of a dry run, so that it shows the writes that wait for them.
 
 use kinds::Resource;
-use plan::model::policy::is_frozen_account;
-use plan::protective::{self, Protection};
+use model::policy::is_frozen_account;
+use model::protective::{self, Protection};
 
 use super::World;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use kinds::{Key, Resource};
-use plan::routing::model::SERVICE;
-use plan::routing::model::watched::{Objects, Watched};
+use model::Source;
+use routing::types::SERVICE;
+use routing::types::watched::{Objects, Watched};
 
-use crate::cache::Source;
 use crate::state::Shared;
 
 /// The routing input of a preview.

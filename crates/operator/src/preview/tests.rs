@@ -12,9 +12,9 @@ use cf_api::token::Secret;
 use http::{Request, Response};
 use jiff::Timestamp;
 use kube::Api;
-use plan::model::act::{Part, Target};
-use plan::model::read::ReadTarget;
-use plan::{CredId, Observed, Outcome, Patch, Proof, Read, ReadResponse, Snapshot, UnitKey, Write};
+use model::act::{Part, Target};
+use model::read::ReadTarget;
+use model::{CredId, Observed, Outcome, Patch, Proof, Read, ReadResponse, Snapshot, UnitKey, Write};
 use serde_json::json;
 use tower::util::BoxCloneSyncService;
 
@@ -58,7 +58,7 @@ fn member() -> MemberId {
     MemberId::new(kind, Key::new("apps", "www"))
 }
 
-fn act(request: plan::Request, write: Write) -> Act {
+fn act(request: model::Request, write: Write) -> Act {
     let part = Part { member: member(), write, why: Vec::new(), proof: Proof::NotNeeded };
     Act { request, parts: vec![part], send_by: None }
 }
@@ -68,12 +68,12 @@ fn snapshot() -> Snapshot {
     let object = serde_json::from_value(json!({"metadata": {"name": "www", "namespace": "apps"}})).unwrap();
     Snapshot {
         unit: UnitKey::Object(member()),
-        members: [(member(), plan::Member::new(kind, object, Class::User))].into(),
+        members: [(member(), model::Member::new(kind, object, Class::User))].into(),
         claims: Default::default(),
         listing: Observed::Unread,
         phase: Default::default(),
         complete: true,
-        rival: plan::Lookup::Missing,
+        rival: model::Lookup::Missing,
         quota_room: None,
         publishers: Vec::new(),
         deletions: Default::default(),
@@ -97,13 +97,13 @@ async fn a_sender_behind_the_ways_of_a_preview_can_only_read() {
     let tokens = Tokens::from([(cred(), Secret::parse(b"tokenOfSuitableLengthAndOnlyOfLetters00").unwrap())]);
     for method in [Method::Post, Method::Put, Method::Patch, Method::Delete] {
         let call = Call::new(method, "/zones", &[]).unwrap();
-        let act = act(plan::Request::Cloudflare { cred: cred(), call }, Write::Create(json!({})));
+        let act = act(model::Request::Cloudflare { cred: cred(), call }, Write::Create(json!({})));
         let outcome = context.sender.act(&act, Class::User, &tokens, &time, &|| None).await;
         assert_eq!(outcome, Outcome::NotSent(TransportFailure::Malformed));
     }
     for target in [Target::Kind(member().kind), Target::Secret] {
         let patch = Patch::merge(target, member().key, json!({}));
-        let act = act(plan::Request::Kubernetes(patch), Write::Prepare);
+        let act = act(model::Request::Kubernetes(patch), Write::Prepare);
         let outcome = context.sender.act(&act, Class::User, &tokens, &time, &|| None).await;
         assert!(!matches!(outcome, Outcome::Done(_)), "{outcome:?}");
     }
@@ -155,7 +155,7 @@ fn what_was_made_changed_and_deleted_is_in_the_next_list() {
     ] {
         overlay.act(
             &snapshot,
-            &act(plan::Request::Cloudflare { cred: cred(), call: call() }, write),
+            &act(model::Request::Cloudflare { cred: cred(), call: call() }, write),
             &shared,
         );
     }
@@ -170,7 +170,7 @@ fn what_was_made_changed_and_deleted_is_in_the_next_list() {
     let expected = vec![
         json!({"id": "changed", "ttl": 2}),
         json!({"id": "other"}),
-        json!({"id": plan::model::placeholder::placeholder_id(&member()), "name": "made"}),
+        json!({"id": model::placeholder::placeholder_id(&member()), "name": "made"}),
     ];
     assert_eq!(
         overlay.corrected(&snapshot, &read(ReadTarget::List, "/zones"), list),

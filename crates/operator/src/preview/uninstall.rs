@@ -16,8 +16,8 @@ use kinds::names::{self, connector};
 use kinds::{Key, Kind, Resource};
 use kube::api::{ApiResource, DeleteParams, ListParams, PostParams, Preconditions};
 use kube::{Api, Client};
-use plan::connector::Target;
-use plan::{Act, Outcome};
+use model::{Act, Outcome};
+use routing::connector::Target;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
@@ -119,8 +119,8 @@ impl Uninstaller {
         let time = ReconcileTimer::start(self.config.reconcile_timeout, Parked::default());
         for act in acts {
             let doing = || match &act.request {
-                plan::Request::Cloudflare { call, .. } => format!("{} {}", call.method, call.uri()),
-                plan::Request::Kubernetes(patch) => {
+                model::Request::Cloudflare { call, .. } => format!("{} {}", call.method, call.uri()),
+                model::Request::Kubernetes(patch) => {
                     format!("remove the finalizer from {} {}", patch.target.name(), patch.key)
                 }
             };

@@ -9,12 +9,12 @@ use k8s_openapi::api::coordination::v1::Lease;
 use kinds::names::HOST_HOLDERS;
 use kinds::names::routing::{GROUP_KIND, POLICY_KIND};
 use kube::{Api, Client, ResourceExt};
-use plan::model::{MemberId, Part, Request, Write};
-use plan::routing::index::{Index, TunnelSource};
-use plan::routing::model::DefaultTunnelAccess;
-use plan::trace::live::Live;
-use plan::trace::{Edit, Facts, Host, Moment, VisitorsView, follow_live, split_by_cause};
+use model::{MemberId, Part, Request, Write};
+use routing::index::{Index, TunnelSource};
+use routing::types::DefaultTunnelAccess;
 use tokio::time::timeout;
+use trace::live::Live;
+use trace::{Edit, Facts, Host, Moment, VisitorsView, follow_live, split_by_cause};
 
 use super::read_only::{self, Count};
 use super::{World, context, shared};

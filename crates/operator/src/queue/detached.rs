@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use plan::{MemberId, UnitKey};
+use model::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 use super::{Queue, Requeue};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::model::next_check::NextCheck;
-use plan::{MemberId, UnitKey};
+use model::next_check::NextCheck;
+use model::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 use crate::timings::Timings;
@@ -83,7 +83,7 @@ pub enum Requeue {
 }
 
 impl Requeue {
-    /// Converts the request of `plan`, whose delays are not scaled by the operator's timings.
+    /// Converts the request of an engine, whose delays are not scaled by the operator's timings.
     #[must_use]
     pub fn of(next: NextCheck, timings: &Timings) -> Self {
         match next {

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::model::Projection;
-use plan::{MemberId, UnitKey};
+use model::{MemberId, Projection, UnitKey};
 use tokio::time::Instant;
 
 use super::{Due, Queue, Requeue, RequeueCause};

@@ -25,7 +25,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::{MemberId, UnitKey};
+use model::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 pub use self::due::{Depth, Due, Requeue, RequeueCause, Slice};

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use cf_api::budget::Class;
 use kinds::table::Grouping;
-use plan::UnitKey;
-use plan::model::Projection;
+use model::{Projection, UnitKey};
 
 /// The units that the same concurrency limits apply to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

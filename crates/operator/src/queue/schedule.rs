@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use plan::UnitKey;
+use model::UnitKey;
 use tokio::time::Instant;
 
 use crate::timings::jitter;

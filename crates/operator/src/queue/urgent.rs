@@ -1,7 +1,7 @@
 //! Raises the class of work that is already queued or running.
 
 use cf_api::budget::Class;
-use plan::{MemberId, UnitKey};
+use model::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 use super::Queue;

@@ -1,10 +1,10 @@
 //! Tracks when this process created a Cloudflare object or first saw an API token. Cloudflare may answer 403 shortly
-//! after either, so the `plan` crate uses these times to decide whether to retry that error.
+//! after either, so the `resources` crate uses these times to decide whether to retry that error.
 
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
-use plan::model::{CredId, Credential, MemberId, Snapshot};
+use model::{CredId, Credential, MemberId, Snapshot};
 
 use crate::credentials::{Credentials, Tokens};
 use crate::state::State;
@@ -36,5 +36,5 @@ pub fn note(
         };
         member.newest = founded.chain(token).max();
     }
-    plan::model::context::flag_recent_members(snapshot, now);
+    model::context::flag_recent_members(snapshot, now);
 }

@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 
 use kinds::Key;
-use plan::model::{ReadFault, ReadTarget};
-use plan::shape::inventory::{ObjectList, ensure_permitted};
-use plan::{Lookup, MemberId, Read, ReadResponse, Report, Snapshot};
+use model::{Lookup, MemberId, Read, ReadFault, ReadResponse, ReadTarget, Snapshot};
+use resources::Report;
+use resources::shape::inventory::{ObjectList, ensure_permitted};
 
 use crate::credentials::Tokens;
 use crate::reconcile::context::Context;

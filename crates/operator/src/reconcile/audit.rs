@@ -1,9 +1,9 @@
 //! Writes the change log: one line for each change in Cloudflare, plus an Event and a metric for a drift correction.
-//! `plan::audit` computes the records.
+//! `resources::audit` computes the records.
 
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
-use plan::audit::ChangeRecord;
+use model::audit::ChangeRecord;
 
 use super::status::StatusWriter;
 use crate::limits::DRIFT_EVENTS_MAX;

@@ -3,7 +3,7 @@
 
 use kinds::{Kind, Reason, Resource};
 use kube::api::ListParams;
-use plan::{Act, Hold, Lookup, Member, MemberId, Request};
+use model::{Act, Hold, Lookup, Member, MemberId, Request};
 
 use super::{Reconcile, gather};
 use crate::cache::scope::kind_apis;
@@ -44,7 +44,7 @@ impl Reconcile<'_> {
         let is_current = self.is_cache_current(awaited).await;
         match is_current {
             Ok(true) => return gather::awaited(&self.context.shared.lock().cache, &mut self.snapshot),
-            Ok(false) => tokio::time::sleep(plan::limits::CATCH_UP_DELAY).await,
+            Ok(false) => tokio::time::sleep(model::limits::CATCH_UP_DELAY).await,
             Err(_) => {}
         }
         for member in self.snapshot.members.values_mut().filter(|member| may_wait(member)) {

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use cf_api::error::TransportFailure;
 use futures::{FutureExt, StreamExt};
 use jiff::Timestamp;
-use plan::decide::stage::class_of;
-use plan::{Act, Outcome, Read, ReadResponse};
+use model::{Act, Outcome, Read, ReadResponse};
+use resources::decide::stage::class_of;
 
 use super::portions::Shared;
 use super::{Reconcile, expect_watch_event, gather, note, token_verdict};
@@ -67,7 +67,7 @@ impl Reconcile<'_> {
     async fn call<'a>(&self, call: &'a Call) -> Answer<'a> {
         let (context, snapshot, tokens, time) = (self.context, &self.snapshot, &self.tokens, &self.time);
         match call {
-            Call::Read(read) if plan::is_guard_read(snapshot, read) => {
+            Call::Read(read) if resources::is_guard_read(snapshot, read) => {
                 let (response, writes) = Box::pin(self.guard_read(read)).await;
                 Answer::Guard(read, response, writes)
             }
@@ -102,7 +102,7 @@ impl Reconcile<'_> {
             Answer::Write(act, outcome, at) => {
                 self.moved |= matches!(outcome, Outcome::Done(_));
                 token_verdict::note_outcome(&mut self.snapshot, act, &outcome);
-                let absorb = |snapshot: &mut _, outcome| plan::absorb(snapshot, act, outcome, at);
+                let absorb = |snapshot: &mut _, outcome| resources::absorb(snapshot, act, outcome, at);
                 match self.list.take() {
                     Some(Shared::Listed(list, read)) => {
                         let list = list.after(&mut self.snapshot, act, outcome, absorb);

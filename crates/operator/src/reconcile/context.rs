@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use plan::UnitKey;
+use model::UnitKey;
 
 use super::effects::Effects;
 use super::guard_reads::GuardReads;
@@ -39,7 +39,7 @@ pub struct Context {
     /// The time limit of one reconcile, excluding time spent waiting for the rate-limit budget.
     pub reconcile_timeout: Duration,
     /// The default deletion policy: whether deleting a resource also deletes its Cloudflare object.
-    pub default_deletion: plan::model::policy::Deletion,
+    pub default_deletion: model::policy::Deletion,
     /// Counts the reconciles that are waiting for the rate-limit budget.
     pub parked: Parked,
     /// Limits on how many members of a large unit are loaded at a time.

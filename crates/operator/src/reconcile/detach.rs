@@ -13,7 +13,7 @@ use cf_api::error::TransportFailure;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kinds::table::Grouping;
-use plan::model::{MemberId, Outcome, ReadTarget, Request, UnitKey, Write};
+use model::{MemberId, Outcome, ReadTarget, Request, UnitKey, Write};
 use tokio::time::Instant;
 
 use super::calls::{Answer, Call};

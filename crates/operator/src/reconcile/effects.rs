@@ -7,9 +7,9 @@ use cf_api::budget::Class;
 use cf_api::error::TransportFailure;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
-use plan::audit::{self, ChangeRecord};
-use plan::model::resources::account_kind;
-use plan::{Act, Event, Member, MemberId, Outcome, Read, ReadResponse, Snapshot};
+use model::audit::ChangeRecord;
+use model::resources::account_kind;
+use model::{Act, Event, Member, MemberId, Outcome, Read, ReadResponse, Snapshot};
 
 use crate::cache::object;
 use crate::credentials::Tokens;
@@ -118,7 +118,7 @@ impl Context {
             && let ReadResponse::Many { items, .. } = &response
         {
             let own_zone = self.registrar.as_ref().map(|registrar| registrar.zone(self, account));
-            let warning = plan::registry::ignored_warning(items, own_zone.as_deref());
+            let warning = model::registry::ignored_warning(items, own_zone.as_deref());
             self.shared.lock().note_ignored_registry(account, read.request.uri(), warning);
             self.shared.notify();
         }
@@ -138,7 +138,7 @@ impl Context {
             Effects::Sent(status) => {
                 let veto = || act.parts.iter().find_map(|part| self.veto(snapshot, &part.member, time));
                 let outcome = self.sender.act(act, class, tokens, time, &veto).await;
-                status.record(&audit::resources::changes(snapshot, act, &outcome), |kind, key| {
+                status.record(&resources::audit::changes(snapshot, act, &outcome), |kind, key| {
                     let member = snapshot.members.get(&MemberId { kind, key: key.clone() })?;
                     Some((object::api_resource(member.kind), member.object.clone()))
                 });

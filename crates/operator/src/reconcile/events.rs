@@ -16,9 +16,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
 use kinds::{Kind, Resource, names};
 use kube::core::ApiResource;
 use kube::{Api, Client};
-use plan::MemberId;
-use plan::limits::NOTE_BYTES_MAX;
-use plan::model::{Event, shortened};
+use model::limits::NOTE_BYTES_MAX;
+use model::{Event, MemberId, shortened};
 use tokio::sync::mpsc;
 use tokio::sync::mpsc::error::TrySendError;
 
@@ -269,7 +268,7 @@ fn event_object(
 #[cfg(test)]
 mod tests {
     use kinds::Reason;
-    use plan::model::finding::{Finding, Impact, Scope};
+    use model::finding::{Finding, Impact, Scope};
 
     use super::*;
 

@@ -13,8 +13,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use cf_api::budget::Class;
 use cf_api::token::Fingerprint;
-use plan::model::Write;
-use plan::{Act, Read, ReadResponse, UnitKey};
+use model::{Act, Read, ReadResponse, UnitKey, Write};
 use tokio::time::Instant;
 
 use super::Reconcile;

@@ -9,9 +9,9 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinds::json::as_text;
 use kinds::{Key, Kind, Reason, Resource};
-use plan::model::finding::Finding;
-use plan::routing::model::watched::Watched;
-use plan::{Event, Lookup, MemberId, RouteKey};
+use model::finding::Finding;
+use model::{Event, Lookup, MemberId, RouteKey};
+use routing::types::watched::Watched;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
 

@@ -1,7 +1,7 @@
 //! Reconciles one unit, which is a group of Kubernetes resources (its members) that are reconciled together.
 //!
 //! A reconcile gathers a snapshot from the caches, then repeats rounds of reading from Cloudflare, deciding and sending
-//! writes, and finally writes each member's status. The `plan` crate makes the decisions. This module performs the I/O
+//! writes, and finally writes each member's status. The `resources` crate makes the decisions. This module performs the I/O
 //! and feeds the results back to it.
 //!
 //! A reconcile sends each update once, so a write that has changed nothing is repeated only after a backoff.
@@ -36,10 +36,11 @@ use cf_api::error::TransportFailure;
 use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
-use plan::model::act::Target;
-use plan::model::next_check::NextCheck;
-use plan::model::snapshot::{Credential, Member, Snapshot};
-use plan::{Act, Decision, Hold, MemberId, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey};
+use model::act::Target;
+use model::next_check::NextCheck;
+use model::snapshot::{Credential, Member, Snapshot};
+use model::{Act, Decision, Hold, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey};
+use resources::Report;
 use tokio::time::Instant;
 
 use self::calls::Call;
@@ -182,7 +183,7 @@ impl<'c> Reconcile<'c> {
             if round == 0 || self.context.effects.overlay().is_none() {
                 gather::lists(&self.context.shared.lock().cache, &mut self.snapshot);
             }
-            let reads = plan::reads(&self.snapshot);
+            let reads = resources::reads(&self.snapshot);
             if self.time.is_over() {
                 return;
             }
@@ -190,10 +191,10 @@ impl<'c> Reconcile<'c> {
                 self.exchange(reads.into_iter().map(Call::Read).collect()).await;
                 continue;
             }
-            match plan::decide(&self.snapshot, self.now()) {
+            match resources::decide(&self.snapshot, self.now()) {
                 Decision::Done => {
                     let now = self.now();
-                    if !plan::resume_updates(&mut self.snapshot, now) {
+                    if !resources::resume_updates(&mut self.snapshot, now) {
                         return;
                     }
                 }
@@ -211,7 +212,7 @@ impl<'c> Reconcile<'c> {
                     let read = Box::pin(gather::kept_objects(&sender.kubernetes, lease));
                     let read = tokio::time::timeout(sender.kubernetes_timeout, read).await;
                     self.snapshot.deletions.kept_objects =
-                        read.unwrap_or_else(|elapsed| plan::Lookup::Unknown(elapsed.to_string()));
+                        read.unwrap_or_else(|elapsed| model::Lookup::Unknown(elapsed.to_string()));
                 }
                 Decision::Registry(request, asking) => self.sync_registry(&request, &asking).await,
             }
@@ -234,18 +235,18 @@ impl<'c> Reconcile<'c> {
         }
     }
 
-    async fn sync_registry(&mut self, request: &plan::registry::RegistryRequest, asking: &[MemberId]) {
+    async fn sync_registry(&mut self, request: &model::registry::RegistryRequest, asking: &[MemberId]) {
         // The members of a unit share their parent, and so their account.
         let account = self.snapshot.members.values().find_map(|member| member.registry.as_ref());
         if let Some((registrar, account)) = self.context.registrar.as_ref().zip(account) {
             let registry = registrar.sync(self.context, &account.account, request, &self.time).await;
-            plan::fold_registry(&mut self.snapshot, (request, asking), &registry);
+            resources::fold_registry(&mut self.snapshot, (request, asking), &registry);
         }
     }
 
     fn fold(&mut self, read: &Read, answer: ReadResponse, began: Timestamp) {
         let is_accepted = token_verdict::is_accepted(&answer);
-        plan::fold(&mut self.snapshot, read, answer, began);
+        resources::fold(&mut self.snapshot, read, answer, began);
         if is_accepted {
             token_verdict::note_read(&mut self.snapshot, read);
         }
@@ -310,7 +311,7 @@ impl<'c> Reconcile<'c> {
             self.context.shared.metrics.reconcile_timed_out(controller(&slice.unit));
             self.time_out();
         }
-        let mut reports = plan::report(&self.snapshot, self.now());
+        let mut reports = resources::report(&self.snapshot, self.now());
         reports.retain(|(id, _)| !self.elsewhere.contains(id));
         self.context.note_uncompared(&reports);
         self.is_terminal |= reports.iter().any(|(_, report)| report.reason == Some(Reason::TerminalError));
@@ -346,7 +347,7 @@ impl<'c> Reconcile<'c> {
 
     /// Sets a timeout error on the members that were interrupted. Members that had finished keep their result.
     fn time_out(&mut self) {
-        let cut = plan::report(&self.snapshot, self.now())
+        let cut = resources::report(&self.snapshot, self.now())
             .into_iter()
             .filter(|(_, report)| matches!(report.next, NextCheck::Now(_)));
         for (id, _) in cut.collect::<Vec<_>>() {
@@ -393,7 +394,7 @@ pub(crate) fn expect_watch_event(context: &Context, act: &Act, expected: Option<
 pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Option<u64>) {
     let Request::Kubernetes(patch) = &act.request else { return };
     match (patch.target, outcome) {
-        _ if patch.verb == plan::model::act::Verb::DryRunCreate => {}
+        _ if patch.verb == model::act::Verb::DryRunCreate => {}
         (Target::Kind(name) | Target::KindStatus(name), Outcome::Done(Reply::Kubernetes(object))) => {
             if let Some(kind) = kinds::kind(name) {
                 context.shared.wrote(kind, object, expected);

@@ -10,8 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 use kinds::table::Grouping;
 use kinds::{Key, Reason};
-use plan::model::read::ReadTarget;
-use plan::{List, MemberId, Read, ReadResponse, UnitKey};
+use model::read::ReadTarget;
+use model::{MemberId, Read, ReadResponse, UnitKey};
+use resources::List;
 use tokio::time::Instant;
 
 use super::{Reconcile, settle, token_verdict};
@@ -43,7 +44,7 @@ impl Reconcile<'_> {
         self.rounds().await;
         while !rest.is_empty() && self.may_go_on(began) {
             let unstarted =
-                self.snapshot.members.iter().filter(|(_, it)| plan::shape::is_about_to_create(it));
+                self.snapshot.members.iter().filter(|(_, it)| resources::shape::is_about_to_create(it));
             let (unstarted, reported) =
                 (BTreeSet::from_iter(unstarted.map(|(id, _)| id.clone())), self.left.len());
             self.report().await;
@@ -141,7 +142,7 @@ impl Reconcile<'_> {
         own
     }
 
-    /// Sorts the members in the order that `plan` uses: by priority, then by age. The list is thus read at the highest
+    /// Sorts the members in the order that `resources` uses: by priority, then by age. The list is thus read at the highest
     /// priority among them, and the older of two conflicting resources comes first.
     fn by_priority<'s>(&self, slice: &'s Slice) -> Vec<(&'s MemberId, &'s Due)> {
         let mut due: Vec<_> = slice.members.iter().collect();
@@ -182,7 +183,7 @@ impl Reconcile<'_> {
 
     /// Reads the shared list, if that is the only read that the first portion needs.
     async fn shared_list(&mut self) -> Option<Shared> {
-        let read = match <[Read; 1]>::try_from(plan::reads(&self.snapshot)) {
+        let read = match <[Read; 1]>::try_from(resources::reads(&self.snapshot)) {
             Ok([read]) if read.what == ReadTarget::List => read,
             _ => return None,
         };
@@ -202,8 +203,9 @@ impl Reconcile<'_> {
     fn drop_in_sync(&mut self) {
         let now = self.now();
         let ids = self.snapshot.members.keys();
-        let rested: BTreeMap<MemberId, _> =
-            ids.filter_map(|id| Some((id.clone(), plan::is_in_sync(&self.snapshot, id, now)?))).collect();
+        let rested: BTreeMap<MemberId, _> = ids
+            .filter_map(|id| Some((id.clone(), resources::is_in_sync(&self.snapshot, id, now)?)))
+            .collect();
         let mut state = self.context.shared.lock();
         for (id, report) in rested {
             let Some(member) = self.snapshot.members.remove(&id) else { continue };

@@ -1,15 +1,15 @@
-//! The I/O of a DNSPublisher. `plan::publisher` decides each step, and the usual rounds then report the result.
+//! The I/O of a DNSPublisher. `routing::publisher` decides each step, and the usual rounds then report the result.
 
 use kinds::names::routing::RECORD_KIND;
 use kinds::{Key, Resource};
 use kube::ResourceExt;
 use kube::api::ListParams;
 use kube::core::ApiResource;
-use plan::decide::stage::class_of;
-use plan::model::published::Published;
-use plan::publisher::{CONFIG_MAP, Memory, Publication, ZoneSync, sources};
-use plan::routing::model::zone_kind;
-use plan::{Event, Hold, Member, MemberId, Outcome, ReadResponse};
+use model::published::Published;
+use model::resources::zone_kind;
+use model::{Event, Hold, Member, MemberId, Outcome, ReadResponse};
+use resources::decide::stage::class_of;
+use routing::publisher::{CONFIG_MAP, Memory, Publication, ZoneSync, sources};
 
 use super::{Reconcile, token_verdict};
 use crate::cache::object::{api_resource, watched_resource};
@@ -116,7 +116,7 @@ impl Run<'_> {
     async fn read(
         &mut self,
         (kind, parent): (&'static str, &str),
-        read: &plan::Read,
+        read: &model::Read,
         account: &str,
     ) -> ReadResponse {
         let Reconcile { context, tokens, time, .. } = self.of;

@@ -1,5 +1,5 @@
 //! Sends planned reads and writes (acts) to Cloudflare and Kubernetes, and converts the responses into outcomes for the
-//! `plan` crate. This module makes no decisions: each act already contains its exact request.
+//! `resources` crate. This module makes no decisions: each act already contains its exact request.
 
 use std::borrow::Cow;
 use std::time::Duration;
@@ -18,10 +18,8 @@ use k8s_openapi::{ByteString, NamespaceResourceScope};
 use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
-use plan::model::{
-    Act, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, Target, Verb,
-};
-use plan::routing::model::watched::Watched;
+use model::{Act, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, Target, Verb};
+use routing::types::watched::Watched;
 use serde_json::{Value, json};
 
 use crate::cache::object::{self, Object, watched_resource};

@@ -1,7 +1,7 @@
 //! Writes the status of kflare resources, as a merge patch of the changed fields with the UID and `resourceVersion` as
 //! preconditions.
 //!
-//! The `plan` crate computes the status. The accompanying Event is published only after the write succeeds.
+//! The `resources` crate computes the status. The accompanying Event is published only after the write succeeds.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use kinds::Resource;
-use plan::{Event, MemberId};
+use model::{Event, MemberId};
 use serde_json::{Value, json};
 
 use crate::cache::object;

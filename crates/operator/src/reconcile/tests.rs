@@ -53,7 +53,7 @@ fn context(cache: Cache) -> Context {
         effects: Effects::DryRun(SimulatedWrites::default()),
         clock,
         reconcile_timeout: limit,
-        default_deletion: plan::model::policy::Deletion::default(),
+        default_deletion: model::policy::Deletion::default(),
         parked: Parked::default(),
         portions: Portions::default(),
         reloads_token: false,

@@ -5,9 +5,10 @@
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use plan::model::next_check::NextCheck;
-use plan::model::snapshot::{Credential, Member, ReadFault, Snapshot};
-use plan::{Act, CredId, MemberId, Outcome, Read, ReadResponse, Reply, Report, Request};
+use model::next_check::NextCheck;
+use model::snapshot::{Credential, Member, ReadFault, Snapshot};
+use model::{Act, CredId, MemberId, Outcome, Read, ReadResponse, Reply, Request};
+use resources::Report;
 
 use crate::credentials::rejected::TokenVerdict;
 
@@ -88,8 +89,9 @@ mod tests {
     use cf_api::request::{Method, Request as Call};
     use jiff::Timestamp;
     use kinds::{Key, Resource};
-    use plan::model::read::ReadTarget;
-    use plan::{Memory, Observed, UnitKey};
+    use model::progress::Memory;
+    use model::read::ReadTarget;
+    use model::{Observed, UnitKey};
 
     use super::*;
 
@@ -116,14 +118,14 @@ mod tests {
             listing: Observed::Unread,
             phase: Default::default(),
             complete: true,
-            rival: plan::Lookup::Missing,
+            rival: model::Lookup::Missing,
             refused: BTreeSet::new(),
             quota_room: None,
             publishers: Vec::new(),
             deletions: Default::default(),
             unanswered: BTreeMap::new(),
             memory: Memory::default(),
-            deletion_default: plan::model::policy::Deletion::default(),
+            deletion_default: model::policy::Deletion::default(),
         }
     }
 
@@ -154,7 +156,7 @@ mod tests {
         };
         let answer = ReadResponse::Many { items: Items::default(), one_page: true };
         assert!(is_accepted(&answer));
-        plan::fold(&mut snapshot, &read, answer, Timestamp::UNIX_EPOCH);
+        resources::fold(&mut snapshot, &read, answer, Timestamp::UNIX_EPOCH);
         note_read(&mut snapshot, &read);
         assert!(snapshot.members[&id("b")].progress.listed, "it is shown to both");
         assert_eq!(

@@ -1,4 +1,4 @@
-//! The context of one routing reconcile: calls into `plan` under the state lock, sends its writes, and publishes its
+//! The context of one routing reconcile: calls into `routing` under the state lock, sends its writes, and publishes its
 //! Events, log lines and metrics.
 
 use std::sync::Arc;
@@ -6,11 +6,12 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use cf_api::error::TransportFailure;
 use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND, TUNNEL_KIND};
-use plan::audit::Action;
-use plan::model::{Act, MemberId, Outcome, Projection, Request, Target, Write};
-use plan::routing::model::{RoutingConfig, Watched, zone_kind};
-use plan::routing::reconcile::{Effects, UnitContext};
-use plan::routing::source::{RouteSource, unit_of};
+use model::audit::Action;
+use model::resources::zone_kind;
+use model::{Act, MemberId, Outcome, Projection, Request, Target, Write};
+use routing::reconcile::{Effects, UnitContext};
+use routing::source::{RouteSource, unit_of};
+use routing::types::{RoutingConfig, Watched};
 
 use crate::cache::object::watched_resource;
 use crate::credentials::Tokens;
@@ -39,7 +40,7 @@ impl<'c> ReconcileContext<'c> {
         Some(Self { context, config, member, class, time, account: String::new(), tokens: Tokens::new() })
     }
 
-    /// Runs a step of `plan` under the state lock, then publishes its effects.
+    /// Runs a step of `routing` under the state lock, then publishes its effects.
     pub(crate) fn plan<T>(&self, step: impl FnOnce(&mut UnitContext<'_>) -> T) -> Option<T> {
         let mut effects = Effects::default();
         let result =

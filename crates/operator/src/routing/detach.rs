@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::pin::pin;
 
-use plan::model::{Act, MemberId, Outcome, Projection};
-use plan::routing::reconcile::Reconcile;
+use model::{Act, MemberId, Outcome, Projection};
+use routing::reconcile::Reconcile;
 use tokio::time::{Instant, timeout};
 
 use super::context::ReconcileContext;

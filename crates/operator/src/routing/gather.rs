@@ -10,15 +10,16 @@ use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
-use plan::connector::{inline_token, predecessor};
-use plan::model::{Claim, Lookup, MemberId, Read, ReadFault, ReadResponse};
-use plan::routing::index::TunnelSource;
-use plan::routing::model::{DefaultTunnelAccess, Resources, Role, Watched, account_kind};
-use plan::routing::reconcile::{
+use model::resources::{Resources, account_kind};
+use model::{Claim, Lookup, MemberId, Read, ReadFault, ReadResponse};
+use routing::connector::{inline_token, predecessor};
+use routing::index::TunnelSource;
+use routing::reconcile::{
     Access, Answer, Answers, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, NextStep, Query, ReconcileError,
     RegistryStage,
 };
-use plan::routing::source::RouteSource;
+use routing::source::RouteSource;
+use routing::types::{DefaultTunnelAccess, Role, Watched};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 

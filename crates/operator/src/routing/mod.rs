@@ -1,6 +1,6 @@
 //! The I/O of routing, which serves routes through Cloudflare tunnels.
 //!
-//! `plan::routing::reconcile` decides every step. [`run`] performs them: `gather` answers the reads, and `context` sends
+//! `routing::reconcile` decides every step. [`run`] performs them: `gather` answers the reads, and `context` sends
 //! the writes and publishes the results. [`run_connector`] runs cloudflared.
 
 pub(crate) mod connector;
@@ -12,9 +12,9 @@ pub mod predecessor;
 mod tests;
 
 use cf_api::budget::Class;
-use plan::model::next_check::NextCheck;
-use plan::model::{MemberId, Projection, UnitKey};
-use plan::routing::reconcile::{NextStep, Reconcile, postponement};
+use model::next_check::NextCheck;
+use model::{MemberId, Projection, UnitKey};
+use routing::reconcile::{NextStep, Reconcile, postponement};
 
 use self::context::ReconcileContext;
 use crate::queue::{Requeue, Slice};

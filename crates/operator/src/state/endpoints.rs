@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
-use plan::trace::Slice;
+use trace::Slice;
 
 /// The EndpointSlices of the watched namespaces.
 #[derive(Debug, Default)]

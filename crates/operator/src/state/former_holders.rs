@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use kinds::Key;
 use kinds::names::routing::{RECORD_KIND, TUNNEL_KIND};
-use plan::Lookup;
-use plan::dns::list_publishers;
-use plan::model::former_holders::{FormerHolders, HostRequest, Leaving};
-use plan::model::policy::{Deletion, is_retained};
-use plan::model::published::PublishedHost;
-use plan::routing::index::Index;
-use plan::routing::model::Resources as _;
-use plan::shape::host_successor;
-use plan::{Member, MemberId, Report, Snapshot};
+use model::dns::list_publishers;
+use model::former_holders::{FormerHolders, HostRequest, Leaving};
+use model::policy::{Deletion, is_retained};
+use model::published::PublishedHost;
+use model::resources::Resources as _;
+use model::{Lookup, Member, MemberId, Snapshot};
+use resources::Report;
+use resources::shape::host_successor;
+use routing::index::Index;
 
 use super::State;
 use crate::cache::Change;

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::names::routing::PUBLISHER_KIND;
-use plan::dns::namespaces::{HolderTable, HostHolder, HostHolders};
-use plan::model::host_claims::{NeededHolders, held_host};
-use plan::model::resources::Resources as _;
-use plan::publisher::{add_holders, sources_of};
-use plan::routing::index::Index;
-use plan::{MemberId, RouteKey};
+use model::dns::namespaces::{HolderTable, HostHolder, HostHolders};
+use model::host_claims::{NeededHolders, held_host};
+use model::resources::Resources as _;
+use model::{MemberId, RouteKey};
+use routing::index::Index;
+use routing::publisher::{add_holders, sources_of};
 
 use super::State;
 

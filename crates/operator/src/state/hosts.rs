@@ -1,4 +1,4 @@
-//! Gives `plan::trace` what the operator knows, and keeps the result until a fact changes.
+//! Gives `trace` what the operator knows, and keeps the result until a fact changes.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -8,12 +8,12 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinds::Key;
 use kinds::names::routing::{PUBLISHER_KIND, TUNNEL_KIND};
-use plan::model::published::PublishedHost;
-use plan::publisher::{hosts_of, sources_of};
-use plan::routing::index::{Index, TunnelSource};
-use plan::trace::declared::{Declared, Routes, Services};
-use plan::trace::{Checked, Connector, Facts, Summary, Surroundings};
+use model::published::PublishedHost;
+use routing::index::{Index, TunnelSource};
+use routing::publisher::{hosts_of, sources_of};
 use tokio::time::Instant;
+use trace::declared::{Declared, Routes, Services};
+use trace::{Checked, Connector, Facts, Summary, Surroundings};
 
 use super::{Shared, State};
 use crate::limits::TRACE_PAUSE_FACTOR;

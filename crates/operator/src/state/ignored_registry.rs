@@ -1,6 +1,6 @@
 //! Remembers that the operator has seen a registry which it does not use, so that its accounts can say so.
 
-use plan::model::resources::account_kind;
+use model::resources::account_kind;
 
 use super::State;
 

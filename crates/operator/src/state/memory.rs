@@ -6,7 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
-use plan::{MemberId, Memory, UnitKey};
+use model::progress::Memory;
+use model::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 use crate::limits::MEMORIES_SLACK;
@@ -94,7 +95,7 @@ impl Memories {
             Some(now.duration_since(*memory.written.get(memory.operating.as_ref()?)?).unsigned_abs())
         };
         let others = kinds::KINDS.iter().filter(|it| it.list_name.is_some() && it.name != *kind);
-        others.filter_map(age).any(|age| age < plan::limits::READS_MAY_LAG)
+        others.filter_map(age).any(|age| age < model::limits::READS_MAY_LAG)
     }
 
     /// Returns the number of objects in the unit's last list from Cloudflare.
@@ -136,7 +137,7 @@ impl Memories {
             && memory.quarantine.is_empty()
             && memory.failed_batches.is_empty()
             && memory.listed.is_none();
-        if is_empty && lost.is_none_or(|lost| lost.elapsed() >= plan::limits::READS_MAY_LAG) {
+        if is_empty && lost.is_none_or(|lost| lost.elapsed() >= model::limits::READS_MAY_LAG) {
             self.units.remove(unit);
         } else {
             let kept = StoredMemory { deletions: Some(deletions), lost, ..StoredMemory::new(memory, now) };
@@ -170,7 +171,7 @@ impl Memories {
 
 /// Removes writes that are old enough to be visible in every read from Cloudflare.
 fn forget_old(memory: &mut Memory, now: Timestamp) {
-    let lag = SignedDuration::try_from(plan::limits::READS_MAY_LAG).unwrap_or(SignedDuration::ZERO);
+    let lag = SignedDuration::try_from(model::limits::READS_MAY_LAG).unwrap_or(SignedDuration::ZERO);
     let is_old = |at: &Timestamp| now.duration_since(*at) >= lag;
     if memory.written.values().any(is_old) {
         memory.written.retain(|_, at| !is_old(at));

@@ -12,7 +12,7 @@ mod ignored_registry;
 pub mod memory;
 mod probes;
 mod publishers;
-mod routing;
+mod routes;
 mod urgent;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,14 +24,15 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
-use plan::model::published::PublishedHost;
-use plan::model::resources::account_kind;
-use plan::model::{CredId, MemberId, Memory, Projection, UnitKey};
+use model::progress::Memory;
+use model::published::PublishedHost;
+use model::resources::account_kind;
+use model::{CredId, MemberId, Projection, Source, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use self::connector::Fingerprints;
-use crate::cache::{Cache, Change, Source};
+use crate::cache::{Cache, Change};
 use crate::cloudflare::budgets::Budgets;
 use crate::credentials::rejected::{RejectedTokens, TokenVerdict};
 use crate::queue::{Queue, Requeue, triggers};
@@ -46,11 +47,11 @@ pub struct State {
     /// The work queue.
     pub queue: Queue,
     /// The routing index, or `None` if routing is disabled.
-    pub routing: Option<plan::routing::index::Index>,
+    pub routing: Option<routing::index::Index>,
     /// The fingerprints and the history of the connectors.
     pub(crate) connectors: Fingerprints,
     /// What each DNSPublisher remembers. A reconcile takes it out while it runs.
-    pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
+    pub(crate) publishers: BTreeMap<MemberId, routing::publisher::Memory>,
     holders: holders::Holders,
     /// The hosts of each publisher, with their problems when it last read its zones.
     pub(crate) published: BTreeMap<Key, Arc<[PublishedHost]>>,
@@ -60,7 +61,7 @@ pub struct State {
     pub(crate) host_check: Option<hosts::LastCheck>,
     /// Without an owner ID: the warning about each list of records that shows a registry, by account ID and URI.
     pub(crate) ignored_registries: BTreeMap<(String, String), String>,
-    /// The [`plan::registry::Registry::objects_on_standby`] of all accounts.
+    /// The [`model::registry::Registry::objects_on_standby`] of all accounts.
     pub(crate) objects_on_standby: usize,
     /// Counts the events other than their sources that may affect the hosts of publishers.
     external_changes: u64,
@@ -112,7 +113,7 @@ impl Shared {
     pub fn new(
         cache: Cache,
         queue: Queue,
-        routing: Option<plan::routing::index::Index>,
+        routing: Option<routing::index::Index>,
         metrics: Arc<Metrics>,
     ) -> Self {
         let state = State {
@@ -204,7 +205,7 @@ impl State {
     /// Returns true once every watch has completed its initial list.
     #[must_use]
     pub fn is_synced(&self) -> bool {
-        self.cache.is_synced() && self.routing.as_ref().is_none_or(plan::routing::index::Index::is_synced)
+        self.cache.is_synced() && self.routing.as_ref().is_none_or(routing::index::Index::is_synced)
     }
 
     /// The current time, as routing and publishers count it.
@@ -333,12 +334,12 @@ impl State {
     #[must_use]
     pub fn parent_created_at(&self, member: &MemberId, now: Timestamp) -> Option<Timestamp> {
         let age = self.queue.timings().age(self.founded.get(member)?.elapsed());
-        now.checked_sub(age).ok().filter(|_| age < plan::limits::PROPAGATION_DELAY)
+        now.checked_sub(age).ok().filter(|_| age < model::limits::PROPAGATION_DELAY)
     }
 
     /// Records that this process created the member's Cloudflare object, a parent of other objects, `ago`.
     pub fn found(&mut self, member: &MemberId, ago: Duration) {
-        self.founded.retain(|_, at| at.elapsed() < plan::limits::PROPAGATION_DELAY);
+        self.founded.retain(|_, at| at.elapsed() < model::limits::PROPAGATION_DELAY);
         self.founded.insert(member.clone(), Instant::now().checked_sub(ago).unwrap_or_else(Instant::now));
     }
 

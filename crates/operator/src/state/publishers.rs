@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use kinds::names::routing::{PUBLISHER_KIND, RECORD_KIND};
-use plan::MemberId;
-use plan::model::host_claims::NeededHolders;
-use plan::publisher::{ClusterState, Sources};
-use plan::routing::model::zone_kind;
-use plan::routing::reconcile::Effects;
+use model::MemberId;
+use model::host_claims::NeededHolders;
+use model::resources::zone_kind;
+use routing::publisher::{ClusterState, Sources};
+use routing::reconcile::Effects;
 
 use super::State;
 use crate::cache::{Change, ObjectSummary};

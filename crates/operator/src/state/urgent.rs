@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::MemberId;
-use plan::routing::source::unit_of;
+use model::MemberId;
+use routing::source::unit_of;
 use tokio::time::Instant;
 
 use super::State;

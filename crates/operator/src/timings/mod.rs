@@ -2,7 +2,7 @@
 //! together.
 //!
 //! Durations that depend on Cloudflare's behaviour, or that are used to prove ownership of an object, are in
-//! `plan::limits` and `cf_api::limits`.
+//! `model::limits` and `cf_api::limits`.
 
 pub mod deadline;
 pub mod jitter;
@@ -54,7 +54,7 @@ pub struct Timings {
     /// The interval between estimates of the request cost of drift checks. An estimate visits every object, and its
     /// result changes slowly.
     pub drift_watch: Duration,
-    /// The number of real seconds per second of `plan`'s time. `plan` always works with unscaled durations, so its
+    /// The number of real seconds per second of the engines' time. They always work with unscaled durations, so their
     /// requeue delays and the ages passed to it are converted with this factor.
     pub pace: f64,
 }
@@ -141,14 +141,14 @@ impl Timings {
         }
     }
 
-    /// Scales a delay requested by `plan`. The lower bound leaves the operator idle long enough for a test to observe
+    /// Scales a delay requested by an engine. The lower bound leaves the operator idle long enough for a test to observe
     /// it.
     #[must_use]
     pub fn pause(&self, said: Duration) -> Duration {
         said.mul_f64(self.pace).max(POLL_FLOOR.min(said))
     }
 
-    /// Converts a real age to `plan`'s unscaled time.
+    /// Converts a real age to the engines' unscaled time.
     #[must_use]
     pub fn age(&self, real: Duration) -> Duration {
         Duration::try_from_secs_f64(real.as_secs_f64() / self.pace).unwrap_or(Duration::MAX)

@@ -8,8 +8,8 @@ use k8s_openapi::api::core::v1::Namespace;
 use kinds::names::gateway::SERVES_GATEWAYS;
 use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt};
-use plan::routing::model::{RoutingConfig, Watched};
-use plan::routing::source::gateway::objects::{GATEWAY, GRPC_ROUTE};
+use routing::source::gateway::objects::{GATEWAY, GRPC_ROUTE};
+use routing::types::{RoutingConfig, Watched};
 
 use super::informer::{watch_grpc_routes, watch_namespaces, watch_routing};
 use crate::Config;

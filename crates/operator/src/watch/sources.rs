@@ -5,8 +5,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures::future::{join, join_all};
 use kube::Client;
-use plan::publisher::public_address;
-use plan::publisher::sources::{KINDS, PUBLIC, SourceKind};
+use routing::publisher::public_address;
+use routing::publisher::sources::{KINDS, PUBLIC, SourceKind};
 use tower::ServiceExt;
 
 use super::informer::watch_source;

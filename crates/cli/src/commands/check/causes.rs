@@ -4,17 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
-use plan::model::finding::{self, Impact, Remark};
-use plan::model::message::NEEDS_PERMISSION;
-use plan::model::policy::{BEFORE_RESUMING, is_paused};
-use plan::routing::model::events::is_about_standby;
-use plan::routing::model::watched::Watched;
-use plan::trace::{Host, State};
+use model::finding::{self, Impact, Remark};
+use model::message::NEEDS_PERMISSION;
+use model::policy::{BEFORE_RESUMING, is_paused};
+use routing::types::events::is_about_standby;
+use routing::types::watched::Watched;
+use trace::{Host, State, is_in_sync};
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use super::{Resources, ancestors, traffic, zone_of};
-use crate::cluster::{Events, Snapshot, is_in_sync};
+use crate::cluster::{Events, Snapshot};
 
 /// The Warnings that delay a change without failing the check. It fails anyway if they leave a host down.
 const TOLERATED: [Reason; 4] =
@@ -61,7 +61,7 @@ pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: 
             doubtful.add(kind, key, why.to_owned(), blocks);
         } else if let Some(problem) = problem(resource) {
             failing.add(kind, key, lacked_permission(resources, entry, &problem).unwrap_or(problem), blocks);
-        } else if let Some(warning) = plan::report::warning(resource) {
+        } else if let Some(warning) = resources::report::warning(resource) {
             doubtful.add(kind, key, warning.to_owned(), 0);
         }
     }

@@ -1,6 +1,6 @@
 //! Warns of each managed object that differs in Cloudflare.
 
-use plan::model::listed;
+use model::listed;
 
 use super::Check;
 use super::groups::Groups;

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use kinds::Resource;
-use plan::model::policy::{forbids_writes, is_paused};
-use plan::routing::model::{RoutingConfig, Selection};
-use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
-use plan::routing::source::gateway::unserved::current_conditions;
-use plan::routing::source::{RouteSource, Topology};
-use plan::trace::Host;
+use model::policy::{forbids_writes, is_paused};
+use routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use routing::source::gateway::unserved::current_conditions;
+use routing::source::{RouteSource, Topology};
+use routing::types::{RoutingConfig, Selection};
 use serde_json::Value;
+use trace::Host;
 
 use super::causes::{all_work, working};
 use super::groups::Groups;

@@ -3,18 +3,18 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use model::finding::{Impact, Step};
+use model::message::listed;
 use operator::preview::read_hosts;
-use plan::model::finding::Impact;
-use plan::model::message::listed;
-use plan::trace::declared::Declared;
-use plan::trace::live::Live;
-use plan::trace::{Difference, Facts, Host, Step, Targets, compare, follow};
+use trace::declared::Declared;
+use trace::live::Live;
+use trace::{Difference, Facts, Host, Targets, compare, follow};
 
 use super::Check;
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use crate::cluster::Snapshot;
-use crate::trace;
+use crate::diagnosis;
 
 /// What visitors get at each host.
 #[derive(Default)]
@@ -34,7 +34,8 @@ impl Check {
     pub(super) async fn hosts(&self, report: &Report, asks_cloudflare: bool) -> Hosts {
         let snapshot = &self.snapshot;
         // The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
-        let declared = Declared { connections: report.connections.clone(), ..trace::declared(snapshot) };
+        let declared =
+            Declared { connections: report.connections.clone(), ..crate::diagnosis::declared(snapshot) };
         if !asks_cloudflare {
             return Hosts { compared: None, ..Hosts::without_cloudflare(declared) };
         }

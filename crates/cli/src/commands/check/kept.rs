@@ -3,10 +3,10 @@
 use cf_api::error::Class;
 use kinds::names::DELETION_POLICY;
 use kinds::{Kind, Resource};
-use plan::limits::KEPT_OBJECTS_MAX;
-use plan::model::kept_objects::Cause;
-use plan::model::{KeptObject, KeptObjects, ReadFault};
-use plan::shape::inventory::ObjectList;
+use model::kept_objects::Cause;
+use model::limits::KEPT_OBJECTS_MAX;
+use model::{KeptObject, KeptObjects, ReadFault};
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::report::{Report, Verdict};

@@ -40,9 +40,10 @@ use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::telemetry::log;
 use operator::{Config, Transport};
-use plan::routing::model::watched::Selection;
-use plan::routing::source::gateway::objects::GATEWAY;
-use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::source::gateway::objects::GATEWAY;
+use routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::types::watched::Selection;
+use trace::EVENT;
 
 pub use self::arguments::CheckArguments;
 use self::groups::Groups;
@@ -52,12 +53,10 @@ use self::token::TokenCheck;
 use self::visit::Visits;
 use crate::cloudflare::calls::Calls;
 use crate::cloudflare::replay::Replay;
-use crate::cluster::{
-    ClusterError, EVENT, Installation, JUST_STARTED, NAME_YOUR_NAMESPACE, Secrets, Snapshot,
-};
+use crate::cluster::{ClusterError, Installation, JUST_STARTED, NAME_YOUR_NAMESPACE, Secrets, Snapshot};
 use crate::flags::cloudflare_url;
 use crate::output::{Format, Page, Progress, ProgressHandle, format, terminal};
-use crate::{manifest, trace};
+use crate::{diagnosis, manifest};
 
 const ZONE: &str = "Zone";
 
@@ -265,7 +264,7 @@ impl Check {
     async fn own_hosts(&self, report: &mut Report) {
         let (snapshot, place) = (&self.snapshot, self.snapshot.own_place());
         let why = format!("not checked, because you may read only {place}");
-        let mut hosts = Hosts::without_cloudflare(trace::declared(snapshot));
+        let mut hosts = Hosts::without_cloudflare(crate::diagnosis::declared(snapshot));
         if let Some(visits) = self.visits.as_ref().filter(|visits| !visits.hosts.is_empty()) {
             report.add(Verdict::Skipped, "Installation", why);
             // The namespace may have the previews of others too.

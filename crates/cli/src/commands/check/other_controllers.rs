@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use kinds::Key;
-use plan::RouteKey;
-use plan::routing::model::SERVICE;
-use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
-use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use model::RouteKey;
+use routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use routing::types::SERVICE;
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};

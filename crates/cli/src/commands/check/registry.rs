@@ -2,10 +2,10 @@
 
 use kinds::Resource;
 use kinds::json::as_text;
+use model::finding::{Remark, of_resource};
+use model::registry::{Registry, ignored_warning};
 use operator::registry::Opened;
-use plan::model::finding::{Remark, of_resource};
-use plan::registry::{Registry, ignored_warning};
-use plan::routing::model::Selection;
+use routing::types::Selection;
 
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, not_checked};

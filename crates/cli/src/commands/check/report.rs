@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
-use plan::model::message::listed;
-use plan::routing::index::TunnelSource;
+use model::message::listed;
+use routing::index::TunnelSource;
 use serde::Serialize;
 use serde_json::{Value, json};
 

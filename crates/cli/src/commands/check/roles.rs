@@ -10,10 +10,10 @@ use kinds::table::{Lifecycle, Scope};
 use kinds::{Kind, names};
 use kube::Api;
 use kube::api::PostParams;
-use plan::model::message::listed;
-use plan::publisher::sources;
-use plan::routing::model::account_kind;
-use plan::routing::source::RouteSource;
+use model::message::listed;
+use model::resources::account_kind;
+use routing::publisher::sources;
+use routing::source::RouteSource;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};

@@ -2,8 +2,8 @@
 
 use kinds::{Kind, names};
 use kube::Client;
+use model::message::listed;
 use operator::cache::scope::Scope;
-use plan::model::message::listed;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};

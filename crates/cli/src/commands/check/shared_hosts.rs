@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use kinds::names::ALLOWED_NAMESPACES;
-use plan::routing::model::Unshared;
-use plan::trace::declared::Routes;
+use routing::types::Unshared;
+use trace::declared::Routes;
 
 use super::report::{Report, Verdict};
 use crate::cluster::Snapshot;
+use crate::diagnosis;
 use crate::output::shell::quoted;
-use crate::trace;
 
 pub(super) fn check(report: &mut Report, snapshot: &Snapshot) {
-    let all = trace::declared(snapshot).routes.map(Routes::unshared).unwrap_or_default();
+    let all = crate::diagnosis::declared(snapshot).routes.map(Routes::unshared).unwrap_or_default();
     for Unshared { holder, host, guest } in &all {
         // Each command replaces the annotation, so it has the present list and all guests of the holder.
         let object = snapshot.objects.get(&(holder.kind, holder.key()));

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use plan::model::access::has_tenants;
-use plan::model::message::listed;
-use plan::routing::model::account_kind;
+use model::access::has_tenants;
+use model::message::listed;
+use model::resources::account_kind;
 
 use super::ZONE;
 use super::report::{Report, Verdict};

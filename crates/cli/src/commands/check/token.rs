@@ -10,10 +10,10 @@ use jiff::{SignedDuration, Timestamp};
 use kinds::Kind;
 use kinds::json::as_text;
 use kinds::table::{GrantedOn, Paging};
+use model::{ReadFault, ReadResponse, listed, unexpected_response};
 use operator::reader::{Reader, is_temporary};
 use operator::{Config, Transport};
-use plan::model::{ReadFault, ReadResponse, listed, unexpected_response};
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::ZONE;

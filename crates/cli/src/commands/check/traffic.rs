@@ -2,7 +2,7 @@
 
 use kinds::Resource;
 use kinds::json::{as_items, as_text};
-use plan::routing::index::TunnelSource;
+use routing::index::TunnelSource;
 use serde_json::Value;
 
 use super::report::{Report, Verdict};

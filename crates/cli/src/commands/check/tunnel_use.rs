@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::{Kind, Resource};
-use plan::routing::index::TunnelSource;
+use routing::index::TunnelSource;
 use serde_json::Value;
 
 use crate::cluster::Snapshot;

@@ -5,12 +5,13 @@ use kinds::json::as_text;
 use kinds::{Key, names};
 use kube::Api;
 use kube::api::ListParams;
-use plan::connector;
+use routing::connector;
 use serde_json::{Value, json};
+use trace::DEPLOYMENT;
 
 use super::Check;
 use super::report::{Report, Verdict};
-use crate::cluster::{DEPLOYMENT, Installation, timed_request};
+use crate::cluster::{Installation, timed_request};
 use crate::flags::Controller;
 use crate::output::shell::quoted;
 

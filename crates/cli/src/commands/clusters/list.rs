@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use model::registry::{Cluster, Registry, Relation};
 use operator::registry::Opened;
-use plan::registry::{Cluster, Registry, Relation};
 use serde_json::{Value, json};
 
 use crate::output::{Cell, Format, TableStyle, format, table};

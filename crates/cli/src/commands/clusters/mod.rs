@@ -10,10 +10,10 @@ use cf_api::token::Secret;
 use clap::builder::BoolishValueParser;
 use clap::{Args, ValueEnum};
 use kinds::Key;
+use model::registry::{Cluster, Identity, Registry};
 use operator::Config;
 use operator::registry::Opened;
 use operator::telemetry::log;
-use plan::registry::{Cluster, Identity, Registry};
 
 use crate::cloudflare::calls::Calls;
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};

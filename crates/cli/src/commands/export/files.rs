@@ -9,7 +9,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::{Context, bail};
-use plan::model::message::listed;
+use model::message::listed;
 
 use crate::export::convert::Document;
 use crate::export::object::PageRules;

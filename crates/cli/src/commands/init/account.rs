@@ -6,11 +6,11 @@ use anyhow::{anyhow, bail};
 use cf_api::token::Secret;
 use kinds::json::as_text;
 use kinds::table::Paging;
+use model::registry::{Identity, Registry};
+use model::{ReadFault, listed, unexpected_response};
 use operator::reader::{Reader, is_temporary};
 use operator::registry::Opened;
 use operator::{Config, Transport};
-use plan::model::{ReadFault, listed, unexpected_response};
-use plan::registry::{Identity, Registry};
 use serde_json::Value;
 
 use super::InitArguments;
@@ -102,7 +102,7 @@ fn names<'z>(zones: impl IntoIterator<Item = &'z Value>) -> Vec<String> {
 
 /// Lists the zones of all accounts. Unlike the list of accounts, that works with every sort of token.
 async fn all_zones(reader: &Reader) -> anyhow::Result<Vec<Value>> {
-    let paging = kinds::kind(plan::model::resources::zone_kind()).and_then(|kind| kind.routes.list);
+    let paging = kinds::kind(model::resources::zone_kind()).and_then(|kind| kind.routes.list);
     let list = async { reader.list(&get("/zones", &[])?, paging.ok_or_else(unexpected_response)?).await };
     match list.await {
         Ok(zones) if zones.is_empty() => bail!(

@@ -4,9 +4,9 @@ use anyhow::bail;
 use kinds::cloudflared::LiveRule;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::TUNNEL_KIND;
+use model::ReadFault;
 use operator::reader::Reader;
-use plan::model::ReadFault;
-use plan::routing::reconcile::NO_CONFIGURATION;
+use routing::reconcile::NO_CONFIGURATION;
 use serde_json::Value;
 
 use super::account::{Account, unread};

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use anyhow::bail;
 use kinds::json::as_text;
 use kinds::names::routing::TUNNEL_KIND;
+use model::listed;
+use model::registry::Cluster;
 use operator::reader::Reader;
-use plan::model::listed;
-use plan::registry::Cluster;
 
 use super::InitArguments;
 use super::account::Account;

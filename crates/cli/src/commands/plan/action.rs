@@ -1,8 +1,8 @@
 //! Turns the writes of a dry run into the actions that a plan shows for each resource.
 
 use kinds::names;
-use plan::audit::ChangeRecord;
-use plan::model::{Act, FieldDiff, Part, Request, Write};
+use model::audit::ChangeRecord;
+use model::{Act, FieldDiff, Part, Request, Write};
 use serde_json::Value;
 
 use super::overlay::Overlay;

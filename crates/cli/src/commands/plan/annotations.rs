@@ -3,8 +3,8 @@
 
 use kinds::names;
 use kinds::spelling::nearest;
-use plan::protective::{self, Attempt};
-use plan::unknown_annotation::UnknownAnnotation;
+use model::protective::{self, Attempt};
+use model::unknown_annotation::UnknownAnnotation;
 
 use crate::manifest::Manifest;
 

@@ -41,7 +41,7 @@ pub struct PlanArguments {
     pub prune: bool,
 
     /// Label selector for --prune, such as app.kubernetes.io/part-of=cloudflare
-    #[arg(long, short = 'l', env = "KFLARE_SELECTOR", value_name = "SELECTOR", value_parser = plan::model::selector::parse)]
+    #[arg(long, short = 'l', env = "KFLARE_SELECTOR", value_name = "SELECTOR", value_parser = model::selector::parse)]
     pub selector: Option<Value>,
 
     /// Plan the deletion of the resources in the manifests

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::listing::abridged;
-use plan::MemberId;
+use model::MemberId;
 
 use super::finding::{Blocker, Finding, Findings};
 use super::overlay::Overlay;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use jiff::Timestamp;
+use model::MemberId;
+use model::resources::zone_kind;
 use operator::cloudflare::budgets::Budgets;
 use operator::preview::{Ended, Extent, Preview, RoutingObjects, Scope, World, preview_with_end};
 use operator::{Config, Transport};
-use plan::MemberId;
-use plan::model::resources::zone_kind;
 
 use super::overlay::{Intent, Layer, Overlay, OverlayError};
 use super::pauses::Pauses;

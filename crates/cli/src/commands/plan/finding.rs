@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use kinds::Key;
 use kinds::names::DELETION_POLICY;
+use model::{Act, MemberId, OBSERVE, Request, audit, listed};
 use operator::preview::{PhaseOrder, Preview, Visitors};
-use plan::audit;
-use plan::model::{Act, MemberId, OBSERVE, Request, listed};
 
 use super::action::{self, Action};
 use super::gaps::ForeignRoutes;
@@ -396,7 +395,7 @@ fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Opt
     let kind = kinds::kind(member.kind)?;
     // Other resources have a say in whether an application keeps strangers out.
     if kind.hooks.exposure.keeps_closed.is_some()
-        && let Some(warning) = plan::report::warning(after)
+        && let Some(warning) = resources::report::warning(after)
     {
         return Some(format!("{member}: {warning}"));
     }
@@ -405,11 +404,11 @@ fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Opt
     // A dry run shows a write that would wait for a tunnel or its rules, because the same manifests may bring them.
     let may_wait = kind.balancing.is_some() || kind.tunnel_names.is_some();
     (kind.hooks.messages.remark)(
-        &plan::model::followed::with_shown_content(after),
+        &model::followed::with_shown_content(after),
         &serde_json::Value::Null,
         &parents,
     )
-    .or_else(|| plan::report::warning(after).filter(|_| may_wait).map(str::to_owned))
+    .or_else(|| resources::report::warning(after).filter(|_| may_wait).map(str::to_owned))
     .map(|remark| format!("{member}: {remark}"))
 }
 

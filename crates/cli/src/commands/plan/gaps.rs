@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, SETTINGS_KIND};
-use plan::model::listed;
-use plan::routing::model::{Objects, Role, RoutingConfig, Selection, Watched};
-use plan::routing::source::Topology;
-use plan::trace::is_read;
-use plan::{MemberId, RouteKey};
+use model::{MemberId, RouteKey, listed};
+use routing::source::Topology;
+use routing::types::{Objects, Role, RoutingConfig, Selection, Watched};
+use trace::is_read;
 
 use super::finding::{Blocker, Findings};
 use super::overlay::Overlay;

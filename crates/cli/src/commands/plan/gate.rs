@@ -6,8 +6,9 @@ use std::ffi::OsStr;
 use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::{Arg, Command, ValueEnum};
 use kinds::names::{LOGIN, PUBLIC};
-use plan::model::listed;
-use plan::trace::{Effect, Entry, Question, VisitorChange};
+use model::finding::Entry;
+use model::listed;
+use trace::{Effect, Question, VisitorChange};
 
 use super::allowed::Allowed;
 use super::finding::Findings;

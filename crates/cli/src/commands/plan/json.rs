@@ -3,10 +3,10 @@
 
 use cf_api::request::File;
 use kinds::names;
+use model::{Act, FieldDiff, ListedRule, MemberId, Request};
 use operator::preview::PhaseOrder;
-use plan::model::{Act, FieldDiff, ListedRule, MemberId, Request};
-use plan::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
-use plan::routing::source::RouteSource;
+use resources::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
+use routing::source::RouteSource;
 use serde_json::{Value, json};
 
 use super::action::Action;

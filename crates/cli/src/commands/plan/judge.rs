@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use kinds::Key;
+use model::MemberId;
 use operator::preview::{Baseline, Ended, Extent, Visitors};
-use plan::MemberId;
-use plan::routing::source::ingress::INGRESS;
+use routing::source::ingress::INGRESS;
 
 use super::dry_run::{DryRun, Planner};
 use super::finding::Findings;

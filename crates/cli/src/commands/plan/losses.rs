@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use plan::model::snapshot::ReadFault;
+use model::snapshot::ReadFault;
 use serde_json::{Value, json};
 
 use crate::output::{harmless, title};
@@ -26,7 +26,7 @@ pub(super) struct Losses {
 }
 
 impl Losses {
-    pub(super) fn of(found: &plan::shape::Losses) -> Self {
+    pub(super) fn of(found: &resources::shape::Losses) -> Self {
         let objects = found.objects.iter().map(|lost| (lost.kind, title::cut(&lost.name), lost.id.clone()));
         let mut losses = Self {
             objects: objects.collect(),

@@ -44,7 +44,7 @@ use operator::cache::scope::EVERYWHERE;
 use operator::credentials::caller::CallerToken;
 use operator::telemetry::log;
 use operator::{Config, Transport};
-use plan::routing::source::gateway::objects::GATEWAY;
+use routing::source::gateway::objects::GATEWAY;
 use serde_json::Value;
 
 pub use self::arguments::{Output, PlanArguments};

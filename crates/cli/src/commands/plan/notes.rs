@@ -1,10 +1,10 @@
 //! Builds the notes that a plan prints about repeated, oversized and risky manifests, and about unread kinds.
 
-use super::overlay::Overlay;
 use kinds::json::{as_items, as_text};
 use kinds::{Kind, Resource, names};
-use plan::MemberId;
+use model::MemberId;
 
+use super::overlay::Overlay;
 use crate::manifest::{Location, Manifest, apply, validation};
 use crate::preview::routing_objects::kind_of;
 
@@ -93,8 +93,8 @@ pub(super) fn new_warning(member: &MemberId, after: &Resource, overlay: &Overlay
     if kind.balancing.is_none() && kind.hooks.exposure.keeps_closed.is_none() {
         return None;
     }
-    let warning = plan::report::warning(after)?;
-    let before = overlay.before.get(member).and_then(plan::report::warning);
+    let warning = resources::report::warning(after)?;
+    let before = overlay.before.get(member).and_then(resources::report::warning);
     (before != Some(warning)).then(|| format!("{member}: {warning}"))
 }
 

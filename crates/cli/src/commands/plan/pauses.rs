@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use kinds::names::{MANAGEMENT_POLICY, PAUSED};
+use model::policy::{is_frozen_account, is_paused};
+use model::resources::account_kind;
+use model::{MemberId, RouteKey, listed};
 use operator::preview::World;
-use plan::model::listed;
-use plan::model::policy::{is_frozen_account, is_paused};
-use plan::model::resources::account_kind;
-use plan::{MemberId, RouteKey};
 
 use super::finding::Findings;
 use crate::preview::routing_objects::all_routes;

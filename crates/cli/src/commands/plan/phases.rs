@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use model::{Act, ListedRule, MemberId, Request, listed};
 use operator::preview::PhaseOrder;
-use plan::model::{Act, ListedRule, MemberId, Request, listed};
-use plan::shape::POSITION;
+use resources::shape::POSITION;
 use serde_json::json;
 
 use super::action::Action;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use kinds::names::gateway::CONTROLLER_PREFIX;
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PUBLISHER_KIND, TUNNEL_KIND};
+use model::resources::names_tunnels;
 use operator::Config;
 use operator::cache::scope::EVERYWHERE;
 use operator::preview::Extent;
-use plan::model::resources::names_tunnels;
-use plan::routing::model::{DefaultTunnelAccess, Role, RoutingConfig, SERVICE};
+use routing::types::{DefaultTunnelAccess, Role, RoutingConfig, SERVICE};
 use serde_json::{Value, json};
 
 use super::PlanRequest;

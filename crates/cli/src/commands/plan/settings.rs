@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use clap::ValueEnum;
+use model::message::listed;
 use operator::Config;
 use operator::cache::scope::Scope;
-use plan::model::message::listed;
 
 use super::PlanArguments;
 use super::gaps::may_affect_hosts;
@@ -106,7 +106,7 @@ pub(super) fn covering(config: &Config, overlay: &mut Overlay) -> Box<Config> {
         !(config.scope.has_namespace(&it.metadata.namespace) && config.scope.includes(kind, it))
     });
     let resources = excluded
-        .map(|(kind, it)| plan::MemberId::new(kind, it.key()))
+        .map(|(kind, it)| model::MemberId::new(kind, it.key()))
         .filter(|it| overlay.named.contains_key(it));
     let routes = overlay
         .traffic
@@ -119,7 +119,7 @@ pub(super) fn covering(config: &Config, overlay: &mut Overlay) -> Box<Config> {
             .clone()
             .any(|member| overlay.edited.contains(&member) && may_affect_hosts(&member, overlay));
     let outside =
-        Vec::from_iter(resources.chain(routes.map(plan::RouteKey::member)).map(|id| id.to_string()));
+        Vec::from_iter(resources.chain(routes.map(model::RouteKey::member)).map(|id| id.to_string()));
     if !outside.is_empty() {
         config.scope = Scope::default();
         Arc::make_mut(&mut config.settings).secret_namespaces.clear();

@@ -5,10 +5,9 @@ use std::time::Duration;
 use anyhow::Context;
 use jiff::Timestamp;
 use kinds::Key;
+use model::{MemberId, Settings};
 use operator::preview::{Scope, Visitors, preview};
 use operator::{Config, Transport};
-use plan::MemberId;
-use plan::model::Settings;
 
 use super::dry_run::Planner;
 use super::finding::Findings;

@@ -1,7 +1,7 @@
 //! Keeps what the manifests of a changed resource say, so that its fields can be shown in their words.
 
 use kinds::table::Parents;
-use plan::MemberId;
+use model::MemberId;
 use serde_json::Value;
 
 use super::titles::Titles;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use kinds::table::{IdFormat, Parents};
 use kinds::{Kind, Resource};
-use plan::model::MemberId;
-use plan::model::placeholder::is_placeholder_id;
+use model::MemberId;
+use model::placeholder::is_placeholder_id;
 
 use crate::output::title::of_object;
 
@@ -58,7 +58,7 @@ impl<'p> Titles<'p> {
         let owner = |member: &MemberId| {
             let id =
                 referenced.iter().find(|kind| kind.name == member.kind)?.shown_id(self.resource(member)?)?;
-            (plan::can_be_id(id) || is_placeholder_id(id)).then(|| (id.to_owned(), member.clone()))
+            (model::can_be_id(id) || is_placeholder_id(id)).then(|| (id.to_owned(), member.clone()))
         };
         self.before.keys().chain(self.after.keys()).filter_map(owner).collect()
     }

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use model::{MemberId, Request};
 use operator::preview::{Preview, Visitors};
-use plan::model::{MemberId, Request};
-use plan::predict::shown;
-use plan::trace::{Effect, PersonChange, VisitorChange};
+use resources::predict::shown;
 use serde_json::{Value, json};
+use trace::{Effect, PersonChange, VisitorChange};
 
 use super::finding::Findings;
 use super::gaps::is_traced;

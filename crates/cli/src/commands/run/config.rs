@@ -4,10 +4,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
+use model::Settings;
 use operator::cloudflare::budgets::Budgets;
 use operator::cloudflare::transport;
 use operator::{Config, LeaderConfig};
-use plan::model::Settings;
 
 use crate::flags::{EnabledControllers, RunArguments};
 use crate::process::environment;
@@ -20,7 +20,7 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     let EnabledControllers { kinds, ingress: routing } = EnabledControllers::of(arguments, namespace)?;
     let warning = match routing.as_ref().map(|routing| &routing.connector) {
         Some(Some(connector)) => connector.warning(),
-        Some(None) => Some(plan::connector::unmanaged_warning()),
+        Some(None) => Some(routing::connector::unmanaged_warning()),
         None => None,
     };
     if let Some(warning) = warning {

@@ -12,9 +12,9 @@ use kinds::names::gateway::{CONTROLLER, PUBLISH_THROUGH};
 use kinds::names::ingress::{FINALIZER, LEGACY_CLASS};
 use kinds::names::routing::POOL_KIND;
 use kinds::{Key, Reason, Resource, names};
-use plan::MemberId;
-use plan::trace::{Affected, Facts, Summary};
+use model::MemberId;
 use serde_json::{Value, json};
+use trace::{Affected, Facts, Summary};
 
 use crate::manifest::usage::CHART_CLASS;
 use crate::output::table::{Cell, TableStyle, least, lines};

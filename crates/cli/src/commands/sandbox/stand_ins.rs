@@ -8,8 +8,8 @@ use kinds::json::{as_text, items};
 use kinds::names;
 use kinds::names::ingress::LEGACY_CLASS;
 use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
-use plan::model::listed;
-use plan::model::resources::{account_kind, zone_kind};
+use model::listed;
+use model::resources::{account_kind, zone_kind};
 use serde_json::Value;
 
 use crate::manifest::usage::CHART_CLASS;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use harness::world::World;
 use kinds::Reason;
-use plan::model::finding::Step;
-use plan::trace::{Access, Host, State, Trace, follow};
+use model::finding::Step;
+use trace::{Access, Host, State, Trace, follow};
 
 use super::row::{Row, WITHOUT_PODS};
+use crate::diagnosis::report::words;
 use crate::output::{Cell, Page, TableStyle, Tone, lines, terminal};
-use crate::trace::report::words;
 
 /// The most failures that are described. A broken account makes every object fail.
 const FAILURES_SHOWN: usize = 10;

@@ -6,8 +6,8 @@ use anyhow::bail;
 use kinds::json::as_text;
 use kinds::table::{Input, Source};
 use kinds::{Key, Kind, Resource, names};
+use model::assumed_secrets::assumed_value;
 use operator::cache::object::token_place;
-use plan::model::assumed_secrets::assumed_value;
 use serde_json::{Map, Value, json};
 
 use super::registration;

@@ -6,9 +6,9 @@ use anyhow::{Context, anyhow};
 use bytes::Bytes;
 use http::Request;
 use kinds::Kind;
+use model::{ReadFault, ReadResponse, unexpected_response};
 use operator::Config;
 use operator::reader::Reader;
-use plan::model::{ReadFault, ReadResponse, unexpected_response};
 use serde_json::Value;
 
 use super::SelftestArguments;

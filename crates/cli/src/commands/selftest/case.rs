@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use kinds::Kind;
 use kinds::table::IdFormat;
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 

@@ -2,7 +2,7 @@
 
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{BALANCER_KIND, MONITOR_KIND, POOL_KIND, TUNNEL_KIND};
-use plan::shape::has_user_tables;
+use resources::shape::has_user_tables;
 use serde_json::{Value, json};
 
 pub(super) const HEALTH_CHECK: &str = "HealthCheck";

@@ -251,7 +251,7 @@ impl Test<'_> {
         eventually(async || self.account.guard.write(undo.clone()).await).await?;
         // Looking before an asynchronous write has finished would waste calls.
         if kind.fields.iter().any(|it| it.own_call.is_some_and(|call| call.operation.is_some())) {
-            tokio::time::sleep(2 * plan::limits::OPERATION_POLL_INTERVAL).await;
+            tokio::time::sleep(2 * model::limits::OPERATION_POLL_INTERVAL).await;
         }
         eventually(async || {
             let writes = self.reconcile(kind, spec).await?;

@@ -5,8 +5,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use crate::trace::causes;
-use crate::trace::report::Report;
+use crate::diagnosis::causes;
+use crate::diagnosis::report::Report;
 
 pub(super) fn render(report: &Report) -> serde_json::Result<String> {
     let data = json!({

@@ -1,6 +1,6 @@
 //! Tells a wrong cluster and an unknown host from an empty result.
 
-use plan::trace::Facts;
+use trace::Facts;
 
 use crate::cluster::Snapshot;
 

@@ -1,6 +1,6 @@
 //! The `kflare status` command: shows the resources and the way of each request, from the cluster alone.
 //!
-//! `cluster::snapshot` reads the cluster, and `plan::trace` judges it. `text` and `html` print the report. Only
+//! `cluster::snapshot` reads the cluster, and `trace` judges it. `text` and `html` print the report. Only
 //! `user`, which answers `--user`, also reads Cloudflare.
 
 mod arguments;
@@ -19,15 +19,15 @@ use std::sync::Arc;
 use anyhow::Context;
 use kinds::names::routing::TUNNEL_KIND;
 use operator::telemetry::log;
-use plan::trace::{State, follow};
+use trace::{State, follow};
 
 pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
 use crate::cloudflare::calls::Calls;
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
+use crate::diagnosis::report::Report;
+use crate::diagnosis::{self, tree};
 use crate::output::{Page, Progress, format, print};
-use crate::trace::report::Report;
-use crate::trace::{self, tree};
 
 /// Reads the cluster and prints its status.
 /// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
@@ -76,7 +76,7 @@ async fn show(arguments: &StatusArguments, request: Option<&Request>) -> anyhow:
 }
 
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
-    let facts = trace::declared(snapshot).into_facts();
+    let facts = crate::diagnosis::declared(snapshot).into_facts();
     let lacks_kflare = lookup::lacks_kflare(snapshot, &facts);
     let (tree, hosts) = match request {
         Some(_) if lacks_kflare => anyhow::bail!(lookup::NO_KFLARE),
@@ -95,12 +95,12 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
     };
     let mut operator = state.because(&snapshot.installation.summary);
     operator.message.extend(snapshot.events.is_leader_new.then(|| format!("; {JUST_STARTED}")));
-    let host_check = trace::host_check::last_check(snapshot);
+    let host_check = crate::diagnosis::host_check::last_check(snapshot);
     // Without the Tunnels, this cluster's own would look like another.
     let other_tunnels = if snapshot.unread.contains_key(TUNNEL_KIND) {
         BTreeMap::new()
     } else {
-        trace::other_tunnels::of(&facts, &hosts)
+        crate::diagnosis::other_tunnels::of(&facts, &hosts)
     };
     let cluster = String::new();
     Ok(Report {

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use kinds::listing::abridged;
-use plan::model::message::listed;
-use plan::trace::{Access, Health, Host, Link, State, Step, Trace};
+use model::finding::Step;
+use model::message::listed;
+use trace::{Access, Health, Host, Link, State, Trace};
 
 use crate::cluster::NAME_YOUR_NAMESPACE;
+use crate::diagnosis::causes::{self, Affected, Cause};
+use crate::diagnosis::report::{Node, Report, words};
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
-use crate::trace::causes::{self, Affected, Cause};
-use crate::trace::report::{Node, Report, words};
 
 /// The width up to which hostnames are padded. One long name would otherwise push every cause off the screen.
 const NAME_COLUMNS_MAX: usize = 36;

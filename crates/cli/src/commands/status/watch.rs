@@ -7,10 +7,10 @@ use anyhow::Context;
 use tokio::time::Instant;
 
 use super::text;
+use crate::diagnosis::report::Report;
 use crate::failure::{FAILED, full_message};
 use crate::output::{Page, Region, print, terminal};
 use crate::process::signals::ShutdownSignals;
-use crate::trace::report::Report;
 
 /// The shortest pause between two reads. Each lists every kind.
 const PAUSE_MIN: Duration = Duration::from_secs(3);

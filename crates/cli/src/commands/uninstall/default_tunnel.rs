@@ -1,7 +1,7 @@
 //! Names the default tunnel, which an uninstall leaves in Cloudflare.
 
-use plan::model::placeholder::is_placeholder_id;
-use plan::routing::index::preview::Routes;
+use model::placeholder::is_placeholder_id;
+use routing::index::preview::Routes;
 
 use crate::output::harmless;
 use crate::output::shell::quoted;

@@ -2,10 +2,10 @@
 
 use kinds::Key;
 use kinds::names::gateway::SERVES_GATEWAYS;
+use model::Projection;
 use operator::preview::uninstall::Uninstaller;
 use operator::watch::gateways::may_serve_gateways;
-use plan::model::Projection;
-use plan::routing::reconcile::acts::annotate_lease;
+use routing::reconcile::acts::annotate_lease;
 
 use super::Uninstall;
 

@@ -21,18 +21,18 @@ use anyhow::{Context, bail};
 use jiff::Timestamp;
 use kinds::names::connector;
 use kinds::names::routing::{APPLICATION_KIND, TUNNEL_KIND};
+use model::RouteKey;
+use model::policy::is_frozen_account;
+use model::resources::account_kind;
 use operator::preview::uninstall::{
     ConnectorObject, Uninstaller, connectors_of_tunnels, default_tunnel_connector,
 };
 use operator::registry::Opened;
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
-use plan::RouteKey;
-use plan::model::policy::is_frozen_account;
-use plan::model::resources::account_kind;
-use plan::routing::index::TunnelSource;
-use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
-use plan::routing::model::config::DefaultTunnelAccess;
+use routing::index::TunnelSource;
+use routing::index::preview::{LiveState, Routes, TunnelRoutes};
+use routing::types::config::DefaultTunnelAccess;
 
 pub use self::arguments::UninstallArguments;
 use self::finalizers::Finalizers;

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 
 use kinds::names::TUNNEL_TAKEN;
 use kinds::{Key, Resource};
+use model::{Act, MemberId, Projection, Request, RouteKey, Target, Write};
 use operator::preview::uninstall::ConnectorObject;
-use plan::model::{Act, MemberId, Projection, Request, RouteKey, Target, Write};
-use plan::routing::index::preview::{Routes, TunnelRoutes};
-use plan::routing::model::exposure::RouteState;
-use plan::routing::reconcile::acts::annotate_tunnel;
-use plan::routing::source::ingress::INGRESS;
-use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
-use plan::routing::tunnel::rules::{Rule, Source};
+use routing::index::preview::{Routes, TunnelRoutes};
+use routing::reconcile::acts::annotate_tunnel;
+use routing::source::ingress::INGRESS;
+use routing::tunnel::attribution::OF_OTHER_CLUSTERS;
+use routing::tunnel::rules::{Rule, Source};
+use routing::types::exposure::RouteState;
 
 use crate::output::terminal;
 use crate::preview::leftovers::{Leftovers, shown};

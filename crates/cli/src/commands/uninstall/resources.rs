@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::bail;
 use kinds::Resource;
+use model::MemberId;
 use operator::preview::uninstall::Uninstaller;
-use plan::model::MemberId;
 
 use super::Uninstall;
 use crate::preview::leftovers::{Cluster, finalizing};

@@ -3,9 +3,9 @@
 use kinds::json::as_items;
 use kinds::{Kind, Resource, names};
 use kube::Client;
+use model::FieldDiff;
 use operator::preview::Secrets;
-use plan::model::FieldDiff;
-use plan::shape::under_attack;
+use resources::shape::under_attack;
 use serde_json::{Map, Value, json};
 
 use super::POSITION;

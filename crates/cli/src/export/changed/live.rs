@@ -8,10 +8,10 @@ use kinds::export::{Export, Exported, ZONE_SCOPE};
 use kinds::json::text;
 use kinds::table::Scope;
 use kinds::{Key, Kind, Resource};
+use model::ReadFault;
 use operator::Transport;
 use operator::reader::Reader;
-use plan::model::ReadFault;
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use crate::cloudflare::{described, objects};

@@ -15,11 +15,11 @@ use anyhow::anyhow;
 use kinds::upload::APPLIED_SECRETS;
 use kinds::{Kind, Resource, names};
 use kube::Client;
+use model::rollback::has_unapplied_edit;
+use model::{FieldDiff, MemberId};
 use operator::Transport;
 use operator::cache::object::difference;
 use operator::preview::{Extent, Scope};
-use plan::model::rollback::has_unapplied_edit;
-use plan::model::{FieldDiff, MemberId};
 use serde_json::{Value, json};
 
 use self::candidates::Candidate;

@@ -3,7 +3,7 @@
 use anyhow::{anyhow, bail};
 use base64::Engine as _;
 use kinds::json::{items, text};
-use plan::model::yaml::{self, Booleans};
+use model::yaml::{self, Booleans};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 

@@ -16,7 +16,7 @@ use kinds::json::text;
 use kinds::names::API_VERSION;
 use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::table::Parents;
-use plan::model::desired::Desired;
+use model::desired::Desired;
 use serde_json::{Value, json};
 
 use self::summary::Summary;

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use anyhow::Context;
 use kinds::hooks::dns_record::coexistence::excludes;
 use kinds::hooks::domain_name;
-use plan::shape::inventory::ObjectList;
+use resources::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use self::entries::Entries;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::model::RouteKey;
-use plan::routing::index::preview::Routes;
-use plan::routing::model::Notice;
+use model::RouteKey;
+use routing::index::preview::Routes;
+use routing::types::Notice;
 use serde_json::Value;
 
 use super::RoutingPlan;

@@ -1,10 +1,10 @@
 //! Renders the routing part of a plan as JSON. The format is described in docs/reference/plan-json.md.
 
-use plan::dns::{HostOutcome, HostPlan, RecordWrite};
-use plan::predict::{shown, shown_value};
-use plan::routing::index::preview::TunnelRoutes;
-use plan::routing::tunnel::opened::Opened;
-use plan::routing::tunnel::rules::{Rule, Source};
+use model::dns::{HostOutcome, HostPlan, RecordWrite};
+use resources::predict::{shown, shown_value};
+use routing::index::preview::TunnelRoutes;
+use routing::tunnel::opened::Opened;
+use routing::tunnel::rules::{Rule, Source};
 use serde_json::{Value, json};
 
 use super::urls::{NumberedRule, Served, UrlMatch};
@@ -68,7 +68,7 @@ fn hosts(served: &RoutingPlan) -> Vec<Value> {
 fn host(zone: &str, plan: &HostPlan) -> Value {
     let (outcome, why) = match &plan.outcome {
         HostOutcome::Served | HostOutcome::Shared(_) => ("served", None),
-        HostOutcome::Conflict(plan::dns::Conflict { why, .. }) | HostOutcome::Rejected { why, .. } => {
+        HostOutcome::Conflict(model::dns::Conflict { why, .. }) | HostOutcome::Rejected { why, .. } => {
             ("conflict", Some(why))
         }
         HostOutcome::Standby(standby) => ("standby", Some(&standby.text)),
@@ -114,8 +114,8 @@ fn reached(UrlMatch { url, served, login }: &UrlMatch) -> Value {
 }
 
 fn told(served: &RoutingPlan) -> Vec<Value> {
-    let one = |notice: &plan::routing::model::notice::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
-    let ingress = |(key, notices): (&plan::RouteKey, &Vec<plan::routing::model::notice::Notice>)| {
+    let one = |notice: &routing::types::notice::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
+    let ingress = |(key, notices): (&model::RouteKey, &Vec<routing::types::notice::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();
         json!({ "kind": key.kind, "namespace": key.namespace, "name": key.name, "notices": told })
     };

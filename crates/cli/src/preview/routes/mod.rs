@@ -8,13 +8,13 @@ mod urls;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use model::placeholder::is_placeholder_id;
+use model::{Act, RouteKey, Write};
 use operator::preview::PredictedFacts;
-use plan::model::placeholder::is_placeholder_id;
-use plan::model::{Act, RouteKey, Write};
-use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
-use plan::routing::model::{Exposed, Notice, UNAVAILABLE};
-use plan::routing::source::gateway::preview::UNKNOWN_ADDRESS;
-use plan::routing::source::ingress::INGRESS;
+use routing::index::preview::{LiveState, Routes, TunnelRoutes};
+use routing::source::gateway::preview::UNKNOWN_ADDRESS;
+use routing::source::ingress::INGRESS;
+use routing::types::{Exposed, Notice, UNAVAILABLE};
 use serde_json::Value;
 
 pub(crate) use self::baseline::{ANYWAY, Anyway};

@@ -4,17 +4,18 @@
 use std::fmt::Write as _;
 
 use kinds::cloudflared::LiveRule;
-use plan::dns::{HostOutcome, HostPlan, RecordWrite};
-use plan::model::host_proof::HostProof;
-use plan::model::placeholder::is_placeholder_id;
-use plan::predict::{shown, shown_value};
-use plan::routing::index::preview::{LiveState, TunnelRoutes};
-use plan::routing::model::Notice;
-use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
-use plan::routing::tunnel::opened::Opened;
-use plan::routing::tunnel::rules::Source;
-use plan::trace::{Entry, LoginAt};
+use model::dns::{HostOutcome, HostPlan, RecordWrite};
+use model::finding::Entry;
+use model::host_proof::HostProof;
+use model::placeholder::is_placeholder_id;
+use resources::predict::{shown, shown_value};
+use routing::index::preview::{LiveState, TunnelRoutes};
+use routing::tunnel::attribution::OF_OTHER_CLUSTERS;
+use routing::tunnel::opened::Opened;
+use routing::tunnel::rules::Source;
+use routing::types::Notice;
 use serde_json::Value;
+use trace::LoginAt;
 
 use super::urls::{NumberedRule, Served, UrlMatch};
 use super::{ANYWAY, Difference, RoutingPlan, backend_name, differences, is_reordered, label, refusal};
@@ -87,7 +88,7 @@ fn marked(text: String, is_anyway: bool) -> String {
 }
 
 /// Says where a rule comes from.
-fn source(rule: &plan::routing::tunnel::rules::Rule, tunnel: &TunnelRoutes) -> String {
+fn source(rule: &routing::tunnel::rules::Rule, tunnel: &TunnelRoutes) -> String {
     match &rule.source {
         Source::Declared(key) => label(key),
         Source::Kept(key) if key.name == OF_OTHER_CLUSTERS => match &tunnel.kept_for {
@@ -120,7 +121,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
     };
     title(out, &format!("{name}, in match order{state}"), style);
     let differences = differences(tunnel);
-    let row = |index: usize, rule: &plan::routing::tunnel::rules::Rule| {
+    let row = |index: usize, rule: &routing::tunnel::rules::Rule| {
         let sign = match differences[index] {
             Difference::New => sign("+", Tone::Good),
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::cloudflared::Configuration;
 use kinds::names::routing::CONFIGURATION_KIND;
-use plan::routing::index::TunnelSource;
-use plan::routing::index::preview::TunnelRoutes;
-use plan::routing::model::{ANY_ROUTES, Exposed, PathOutcome};
-use plan::trace::{Destination, Destinations, LoginAt, MatchedRule};
+use routing::index::TunnelSource;
+use routing::index::preview::TunnelRoutes;
+use routing::types::{ANY_ROUTES, Exposed, PathOutcome};
+use trace::{Destination, Destinations, LoginAt, MatchedRule};
 
 use super::{RoutingPlan, called, refusal};
 

@@ -1,7 +1,7 @@
 //! Compares what the trace says about a person with the simulated edge: "yes" must get in, and "no" must not.
 
 use operator::preview::{self, read_hosts};
-use plan::trace::{self, Answer, Host, follow};
+use trace::{Answer, Host, follow};
 
 use super::HOSTS_MAX;
 use super::visit::ANY_LABEL;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use futures::future::LocalBoxFuture;
-use plan::trace::{self, Facts, Summary, follow};
+use trace::{Facts, Summary, follow};
 
 use crate::edge::Entry;
 use crate::world::World;

@@ -1,16 +1,15 @@
 //! Parses the options of the `world` and `cluster` commands.
 
-use plan::model::settings::Settings;
-use plan::model::trusted::TrustedNamespaces;
-use plan::routing::model::HostOwnership;
+use model::settings::Settings;
+use model::trusted::TrustedNamespaces;
+use routing::types::HostOwnership;
 
 use super::super::error::Problem;
 use super::super::script::Setup;
 use super::one_of;
 use super::value::duration;
 use super::words::Words;
-use crate::world::values;
-use crate::world::{ClusterSpec, DefaultTunnelFlags, FIRST_CLUSTER, GatewayApi};
+use crate::world::{ClusterSpec, DefaultTunnelFlags, FIRST_CLUSTER, GatewayApi, values};
 
 pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     let (mut setup, mut first) = (Setup::default(), ClusterSpec::named(FIRST_CLUSTER));

@@ -1,5 +1,5 @@
 //! Invariant checkers for simulated runs. They read the change histories and request logs of both simulated APIs and
-//! the objects in Kubernetes, and are independent of the `plan` crate.
+//! the objects in Kubernetes, and are independent of kflare's engines.
 
 mod backoff;
 mod deletions;

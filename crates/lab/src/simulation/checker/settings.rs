@@ -1,11 +1,11 @@
 //! Checks that kflare changes only the settings that a resource names, and only to the values that it names.
 
 use harness::checker::claimants::settings_holders;
-use harness::checker::history::{History, UNDER_WAY, Versions, named_ids};
-use sandbox::cloudflare::{Change, ObjectKind};
+use harness::checker::history::{History, UNDER_WAY};
+use sandbox::cloudflare::ObjectKind;
 use serde_json::Value;
 
-use super::oracle::{SETTINGS_MODELS, SettingsModel};
+use super::oracle::SETTINGS_MODELS;
 use super::products::json;
 use super::rules::{by_kflare, recent};
 

@@ -6,7 +6,7 @@ use harness::checker::history::{History, UNDER_WAY, Versions, named_ids};
 use harness::checker::object::{annotation, items, key};
 use jiff::Timestamp;
 use kinds::names;
-use sandbox::cloudflare::{Change, OUT_OF_BAND, ObjectKind};
+use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, listed};

@@ -44,10 +44,10 @@ const AT_KUBERNETES: [Fault; 6] = [
 /// may be late is looked at again after four and a half. Each record that waits may take a look of its own, as fast as the
 /// call budget allows.
 pub(super) fn recovery_deadline(waiting: usize) -> Duration {
-    let again = Timings::default().backoff_max.mul_f64(1.1).max(plan::limits::REJECTED_TOKEN_RECHECK);
+    let again = Timings::default().backoff_max.mul_f64(1.1).max(model::limits::REJECTED_TOKEN_RECHECK);
     let windows = (waiting as u64).div_ceil(OWN_LIMIT);
     let looks = RATE_WINDOW * u32::try_from(windows).unwrap_or(u32::MAX);
-    again + plan::limits::CREATE_INTENT_LIFETIME + plan::limits::READS_MAY_LAG + looks
+    again + model::limits::CREATE_INTENT_LIFETIME + model::limits::READS_MAY_LAG + looks
 }
 
 /// Arms faults at one in [`ONE_IN`] requests, each kind in turn.

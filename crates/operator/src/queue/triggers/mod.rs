@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::table::Grouping;
 use kinds::{Key, Reason};
-use plan::routing::model::zone_kind;
-use plan::{MemberId, UnitKey};
+use model::resources::zone_kind;
+use model::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 use crate::cache::{Cache, Change};

@@ -10,7 +10,7 @@ use std::time::Duration;
 use cf_api::budget::sustainable_drift;
 use kinds::table::{Field, Grouping};
 use kinds::{Key, Kind, Reason, Resource};
-use plan::model::{CredId, Event, Lookup, MemberId, UnitKey};
+use model::{CredId, Event, Lookup, MemberId, UnitKey};
 use tokio::sync::watch;
 
 use crate::cache::{Cache, object};
@@ -201,7 +201,7 @@ fn calls_of(unit: &UnitKey, members: usize, listed: Option<usize>) -> u64 {
     };
     let Some(kind) = kind.filter(|kind| kind.grouping != Grouping::ParentDocument) else { return 1 };
     let pages = kind.routes.list.map_or(members, |paging| paging.requests(listed.unwrap_or(members)));
-    let one_by_one = members < pages && members <= plan::limits::LOOKUPS_MAX;
+    let one_by_one = members < pages && members <= model::limits::LOOKUPS_MAX;
     (if one_by_one { members } else { pages }) as u64
 }
 

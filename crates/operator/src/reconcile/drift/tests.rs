@@ -1,9 +1,9 @@
 //! Tests the estimated API cost of drift checks and the `DriftBehind` Events.
 
+use model::Source;
 use serde_json::{Value, json};
 
 use super::*;
-use crate::cache::Source;
 use crate::queue::Queue;
 use crate::timings::Timings;
 

@@ -5,8 +5,8 @@
 use cf_api::budget::Class;
 use cf_api::token::Secret;
 use kinds::{Key, Kind, Reason};
-use plan::model::context::{account_of, usable};
-use plan::model::{CredId, Hold, Lookup, Member};
+use model::context::{account_of, usable};
+use model::{CredId, Hold, Lookup, Member};
 use tokio::time::Instant;
 
 use super::{CacheView, token_place};

@@ -3,8 +3,8 @@
 use kinds::names;
 use kube::api::{ApiResource, GroupVersionKind};
 use kube::{Api, Client};
-use plan::decide::guards;
-use plan::{Lookup, Snapshot};
+use model::{Lookup, Snapshot};
+use resources::decide::guards;
 
 use crate::cache::object::Object;
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use k8s_openapi::api::coordination::v1::Lease;
 use kinds::Key;
 use kube::{Api, Client};
-use plan::decide::teardown;
-use plan::model::{KeptObjects, Lookup, Snapshot};
+use model::{KeptObjects, Lookup, Snapshot};
+use resources::decide::teardown;
 use serde_json::json;
 
 use crate::reconcile::send::is_forbidden;

@@ -11,9 +11,9 @@ use kinds::names::TOKEN_PROTECTION_FINALIZER;
 use kinds::table::{Lifecycle, Source};
 use kinds::upload::Data;
 use kube::{Api, Client};
-use plan::MemberId;
-use plan::model::snapshot::{Credential, Lookup, Member, Snapshot};
-use plan::publisher::ConfigMaps;
+use model::MemberId;
+use model::snapshot::{Credential, Lookup, Member, Snapshot};
+use routing::publisher::ConfigMaps;
 
 use crate::cache::object::{meta, token_place};
 use crate::limits::MAX_CONCURRENT_SECRET_READS;

@@ -21,11 +21,11 @@ use k8s_openapi::api::core::v1;
 use kinds::table::IdFormat;
 use kinds::{Key, Kind, Resource, names};
 use kube::{Api, Client};
-use plan::model::{
+use model::{
     Claim, CreateIntent, CredId, Credential, DeletionState, Lookup, Member, MemberId, Observed, Phase,
     ReadResponse, SecretMetadata, Snapshot, Teardown, UnitKey, context, policy, private_network,
 };
-use plan::ownership::{issued_secret, protection};
+use resources::ownership::{issued_secret, protection};
 use serde_json::Value;
 use tokio::time::Instant;
 
@@ -142,7 +142,7 @@ pub fn from_caches<'d>(
 /// Tells each application why it does not keep strangers out, if it does not.
 fn add_login_warnings(cache: &Cache, snapshot: &mut Snapshot) {
     if snapshot.members.keys().next().is_some_and(|id| id.kind == names::routing::APPLICATION_KIND) {
-        let mut warnings = plan::trace::declared::login_warnings(&cache.facts(), snapshot.members.keys());
+        let mut warnings = trace::declared::login_warnings(&cache.facts(), snapshot.members.keys());
         for (id, member) in &mut snapshot.members {
             member.login_warning = warnings.remove(id);
         }
@@ -213,7 +213,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         let records = Vec::from_iter(items.iter().filter_map(|item| Some(item["id"].as_str()?.to_owned())));
         let claims = cache.claims(names::routing::RECORD_KIND, records.iter().map(String::as_str));
         snapshot.members.values_mut().for_each(|member| member.bound_claims.extend(claims.clone()));
-        snapshot.publishers = plan::dns::list_publishers(cache);
+        snapshot.publishers = model::dns::list_publishers(cache);
     }
     if kind.is_shared() {
         let mut known = CacheView::new(cache);

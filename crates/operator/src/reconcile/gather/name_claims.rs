@@ -3,8 +3,8 @@
 
 use cf_api::budget::Class;
 use kinds::{Kind, Reason};
-use plan::model::context::account_of;
-use plan::model::{Claim, Lookup, Member};
+use model::context::account_of;
+use model::{Claim, Lookup, Member};
 
 use super::CacheView;
 use crate::cache::Cache;

@@ -6,10 +6,10 @@ use kinds::hooks::access_application::gives_up_address;
 use kinds::json::text;
 use kinds::names::is_login;
 use kinds::names::routing::APPLICATION_KIND;
-use plan::model::host_claims::{NeededHolders, needed_holders};
-use plan::model::{Lookup, Member, RouteHosts, Snapshot};
-use plan::routing::index::Index;
-use plan::routing::index::host_rules::HostRules;
+use model::host_claims::{NeededHolders, needed_holders};
+use model::{Lookup, Member, RouteHosts, Snapshot};
+use routing::index::Index;
+use routing::index::host_rules::HostRules;
 use serde_json::Value;
 
 use crate::state::State;

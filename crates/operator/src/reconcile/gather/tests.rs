@@ -1,16 +1,14 @@
 //! Tests that a snapshot includes other resources' claims only for the Cloudflare objects that the reconcile has read.
 
 use std::sync::Arc;
-
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::UnitKey;
+use model::{Source, UnitKey};
 use serde_json::json;
 use tokio::time::Instant;
 
 use super::*;
-use crate::cache::Source;
 use crate::queue::{Due, Queue};
 use crate::state::Shared;
 use crate::timings::Timings;

@@ -5,17 +5,14 @@ use std::sync::Arc;
 
 use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
-use plan::decide::teardown;
-use plan::model::{
-    Claim, Deletion, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes, policy,
-};
-use plan::ownership::successor::Successors;
-use plan::routing::model::zone_kind;
+use model::resources::zone_kind;
+use model::{Claim, Deletion, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes, policy};
+use resources::decide::teardown;
+use resources::ownership::successor::Successors;
 
 use super::name_claims;
 use crate::cache::{Cache, object};
-use crate::limits::CHAIN_MAX;
-use crate::limits::SUGGESTIONS_READ_MAX;
+use crate::limits::{CHAIN_MAX, SUGGESTIONS_READ_MAX};
 
 /// Whether a resource has its parent in another namespace.
 pub(super) fn has_foreign_parent(cache: &Cache, id: &MemberId) -> bool {

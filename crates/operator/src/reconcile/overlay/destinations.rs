@@ -8,7 +8,7 @@ use cf_api::error::{ApiError, ApiMessage};
 use kinds::Reason;
 use kinds::json::as_items;
 use kinds::names::routing::APPLICATION_KIND;
-use plan::{Act, Outcome, ReadResponse, Reply, Snapshot, Write};
+use model::{Act, Outcome, ReadResponse, Reply, Snapshot, Write};
 use serde_json::Value;
 
 use super::{Collection, Inner, place};

@@ -1,6 +1,6 @@
 //! The dry-run overlay: an in-memory record of the writes that `kflare plan` simulates.
 //!
-//! `plan::predict` computes the result of each planned write (act), and the overlay stores it. Later reads are answered
+//! `resources::predict` computes the result of each planned write (act), and the overlay stores it. Later reads are answered
 //! from the overlay or adjusted by it, so they show Cloudflare and Kubernetes as if the writes had been applied. The
 //! overlay has no API client and cannot send requests.
 
@@ -19,13 +19,13 @@ use json_patch::merge;
 use k8s_openapi::ByteString;
 use kinds::table::IdFormat;
 use kinds::{Key, Resource, names};
-use plan::model::placeholder::is_placeholder_id;
-use plan::model::{
+use model::placeholder::is_placeholder_id;
+use model::{
     Act, Member, MemberId, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request,
     Snapshot, Target, UnitKey, Verb, Write,
 };
-use plan::ownership::issued_secret::namespace_owner;
-use plan::predict::{self, KNOWN_AFTER_APPLY};
+use resources::ownership::issued_secret::namespace_owner;
+use resources::predict::{self, KNOWN_AFTER_APPLY};
 use serde_json::{Value, json};
 
 use self::destinations::Destinations;
@@ -114,7 +114,7 @@ impl SimulatedWrites {
             ReadTarget::Detail(path) => {
                 let is_new = || read.request.path.split('/').any(|part| inner.is_made(place, part));
                 let written = inner.documents.get(&(read.members.first()?.clone(), path)).cloned();
-                let initial = || plan::shape::initial_detail(kinds::kind(place.0)?, path);
+                let initial = || resources::shape::initial_detail(kinds::kind(place.0)?, path);
                 written.or_else(|| is_new().then(|| initial().unwrap_or_default())).map(ReadResponse::One)
             }
             // Each parent has exactly one, stored under the parent's ID.
@@ -139,7 +139,7 @@ impl SimulatedWrites {
                     None if kinds::kind(place.0)?.routes.parent_in_body.is_some() => None,
                     // A user-supplied ID under a parent that does not exist yet.
                     None => is_new.then(|| {
-                        if plan::can_be_id(id) || !is_placeholder_id(&place.1) {
+                        if model::can_be_id(id) || !is_placeholder_id(&place.1) {
                             absent()
                         } else {
                             unroutable()
@@ -217,7 +217,7 @@ impl SimulatedWrites {
         }
         inner.note_losses(snapshot, act);
         inner.note_settings(snapshot, act);
-        inner.acts.push((snapshot.unit.clone(), plan::model::secret_content::shown_act(snapshot, act)));
+        inner.acts.push((snapshot.unit.clone(), model::secret_content::shown_act(snapshot, act)));
         match (&act.request, &outcome) {
             (Request::Kubernetes(patch), Outcome::Done(Reply::Kubernetes(object))) => match patch.target {
                 Target::Secret => inner.write_secret(snapshot, act, patch, object),
@@ -242,7 +242,7 @@ impl SimulatedWrites {
                     match snapshot
                         .members
                         .get(&part.member)
-                        .and_then(|it| plan::shape::detail_after(it, part))
+                        .and_then(|it| resources::shape::detail_after(it, part))
                     {
                         Some((path, detail)) => {
                             drop(inner.documents.insert((part.member.clone(), path), detail))
@@ -384,7 +384,7 @@ impl Inner {
         }
     }
 
-    fn write(&mut self, snapshot: &Snapshot, part: &plan::model::act::Part, result: &Value) {
+    fn write(&mut self, snapshot: &Snapshot, part: &model::act::Part, result: &Value) {
         let Some(member) = snapshot.members.get(&part.member) else { return };
         let Some(id) = result.pointer(member.kind.identity.wire).and_then(Value::as_str) else { return };
         if matches!(part.write, Write::Displace(..)) && member.kind.brings_record {

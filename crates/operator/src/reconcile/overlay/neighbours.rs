@@ -10,10 +10,10 @@ use kinds::json::put;
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
-use plan::model::secret_content::hidden_title;
-use plan::registry::Registry;
-use plan::shape::Losses;
-use plan::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write};
+use model::registry::Registry;
+use model::secret_content::hidden_title;
+use model::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write};
+use resources::shape::Losses;
 use serde_json::Value;
 
 use super::{Collection, Inner, SimulatedWrites, absent, place};
@@ -112,7 +112,7 @@ impl Inner {
     pub(super) fn note_losses(&mut self, snapshot: &Snapshot, act: &Act) {
         let lost = act.parts.iter().filter_map(|part| {
             let member = snapshot.members.get(&part.member)?;
-            Some((part.member.clone(), plan::shape::losses_of_write(snapshot, member, &part.write)))
+            Some((part.member.clone(), resources::shape::losses_of_write(snapshot, member, &part.write)))
         });
         self.neighbours.lost.extend(lost.filter(|(_, losses)| *losses != Losses::default()));
     }
@@ -146,7 +146,7 @@ impl Inner {
     }
 
     /// Remembers a simulated create of an object that has a hostname.
-    pub(super) fn note_create(&mut self, member: &plan::Member, id: &str, object: &Value) {
+    pub(super) fn note_create(&mut self, member: &model::Member, id: &str, object: &Value) {
         let parent = member.kind.parent().and_then(|it| member.references.get(it.field)?.found());
         if let Some(parent) =
             parent.filter(|parent| (member.kind.hooks.tenancy.host)(object, parent).is_some())

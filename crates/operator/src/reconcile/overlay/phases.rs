@@ -2,10 +2,10 @@
 
 use cf_api::error::ApiError;
 use kinds::Reason;
-use plan::model::phase::{EntryPoint, ListedRule};
-use plan::model::placeholder::is_placeholder_id;
-use plan::shape::validation_request;
-use plan::{Act, MemberId, ReadResponse, Snapshot, UnitKey, Write};
+use model::phase::{EntryPoint, ListedRule};
+use model::placeholder::is_placeholder_id;
+use model::{Act, MemberId, ReadResponse, Snapshot, UnitKey, Write};
+use resources::shape::validation_request;
 use serde_json::Value;
 
 use super::{Inner, SimulatedWrites, absent};

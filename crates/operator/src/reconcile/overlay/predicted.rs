@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::audit::ChangeRecord;
-use plan::{Hold, MemberId};
+use model::audit::ChangeRecord;
+use model::{Hold, MemberId};
 
 use super::SimulatedWrites;
 use crate::credentials::Tokens;
@@ -22,7 +22,7 @@ pub(crate) struct PredictedState {
     /// The Secrets whose values the manifests do not show. The command says what is assumed about them.
     pub(crate) unknown_secrets: BTreeSet<kinds::Key>,
     /// The kinds and tokens for which the dry run has tested whether an empty list hides objects.
-    pub(crate) probed: BTreeSet<(&'static str, plan::CredId)>,
+    pub(crate) probed: BTreeSet<(&'static str, model::CredId)>,
     /// The rule resources that Cloudflare should have validated, but could not.
     pub(crate) unvalidated: BTreeSet<MemberId>,
     /// The deleted resources whose objects stay for another cluster, each with the Event's note.

@@ -10,16 +10,17 @@ use cf_api::error::Class;
 use jiff::Timestamp;
 use kinds::Kind;
 use kinds::names::ADOPTION_POLICY;
-use plan::model::act::{Part, Patch, Target, Verb};
-use plan::model::placeholder::placeholder_id;
-use plan::model::{Projection, ReadFault};
-use plan::routing::model::watched::Watched;
-use plan::routing::source::unit_of;
-use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, Write, predict};
+use model::act::{Part, Patch, Target, Verb};
+use model::placeholder::placeholder_id;
+use model::{
+    Act, MemberId, Outcome, Projection, Read, ReadFault, ReadResponse, Reply, Request, Source, UnitKey, Write,
+};
+use resources::predict;
+use routing::source::unit_of;
+use routing::types::watched::Watched;
 use serde_json::Value;
 
 use super::{Collection, Inner, SimulatedWrites, wire};
-use crate::cache::Source;
 use crate::state::Shared;
 
 impl SimulatedWrites {

@@ -4,7 +4,7 @@
 
 use std::sync::{Arc, OnceLock, Weak};
 
-use plan::registry::{Registry, RegistryRequest};
+use model::registry::{Registry, RegistryRequest};
 use tokio::time::Instant;
 
 /// The request of one reconcile.

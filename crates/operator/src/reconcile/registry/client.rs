@@ -5,10 +5,10 @@ use cf_api::request::{Method, Request};
 use cf_api::token::Secret;
 use kinds::names::REGISTRY_LABEL;
 use kinds::table::Paging;
-use plan::model::{CredId, Projection};
-use plan::registry::{Change, Registry};
-use plan::routing::reconcile::ALL_TUNNELS_PAGE;
-use plan::routing::reconcile::acts::{BATCH, RECORDS, TUNNELS};
+use model::registry::{Change, Registry};
+use model::{CredId, Projection};
+use routing::reconcile::ALL_TUNNELS_PAGE;
+use routing::reconcile::acts::{BATCH, RECORDS, TUNNELS};
 use serde_json::{Value, json};
 
 use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};

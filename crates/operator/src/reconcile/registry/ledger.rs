@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use plan::limits::{QUOTA_RECHECK, READS_MAY_LAG};
-use plan::model::CredId;
-use plan::registry::{Change, Entry, Holdings, Registry, RegistryRequest};
+use model::CredId;
+use model::limits::{QUOTA_RECHECK, READS_MAY_LAG};
+use model::registry::{Change, Entry, Holdings, Registry, RegistryRequest};
 use tokio::time::Instant;
 
 use super::client::{self, Client};

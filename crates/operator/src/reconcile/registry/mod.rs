@@ -1,7 +1,7 @@
-//! The I/O of the ownership registry, whose decisions are in `plan::registry`.
+//! The I/O of the ownership registry, whose decisions are in `model::registry`.
 //!
 //! Every read and write goes through `Registrar::sync_ledger`, one at a time for each account. A reconcile gets there when
-//! `plan` asks for that, and the registry's own unit, [`run`], after changes and once a minute.
+//! an engine asks for that, and the registry's own unit, [`run`], after changes and once a minute.
 
 mod batch;
 pub(crate) mod client;
@@ -16,10 +16,10 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
-use plan::model::next_check::NextCheck;
-use plan::registry::{Cluster, Identity, Registry, RegistryRequest};
-use plan::{MemberId, failover};
+use model::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
+use model::next_check::NextCheck;
+use model::registry::{Cluster, Identity, Registry, RegistryRequest};
+use model::{MemberId, failover};
 use tokio::sync::{OnceCell, OwnedMutexGuard};
 use tokio::time::Instant;
 

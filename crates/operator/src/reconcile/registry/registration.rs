@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kinds::Key;
-use plan::registry::{Registration, Registry};
+use model::registry::{Registration, Registry};
 use tokio::time::timeout;
 
 use crate::reconcile::lease::{annotate, annotation};

@@ -6,9 +6,9 @@ use cf_api::token::Secret;
 use k8s_openapi::api::core::v1::Namespace;
 use kinds::Resource;
 use kube::Api;
-use plan::registry::{Holdings, Identity, Registry};
-use plan::routing::model::account_kind;
-use plan::{CredId, MemberId};
+use model::registry::{Holdings, Identity, Registry};
+use model::resources::account_kind;
+use model::{CredId, MemberId};
 use tokio::time::Instant;
 
 use crate::cache::{Cache, object};

@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use plan::failover::{self, Connection};
-use plan::registry::Registry;
+use model::failover::{self, Connection};
+use model::registry::Registry;
 use tokio::time::Instant;
 
 use super::client::Client;

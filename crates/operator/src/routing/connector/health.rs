@@ -1,15 +1,15 @@
 //! Reports a connector that has no available Pod, that is behind its tunnel's configuration, or whose fields another
 //! controller keeps changing.
 //!
-//! `plan::connector` decides these from the history that this module keeps between reconciles.
+//! `routing::connector` decides these from the history that this module keeps between reconciles.
 
 use std::time::Duration;
 
-use plan::connector::{Availability, Contention, Lag, LiveObjects, Location, Pods, Step, lag_warning};
-use plan::routing::index::TunnelSource;
-use plan::routing::model::notice::Notice;
-use plan::routing::reconcile::{Answers, Endpoint};
-use plan::{Event, Lookup};
+use model::{Event, Lookup};
+use routing::connector::{Availability, Contention, Lag, LiveObjects, Location, Pods, Step, lag_warning};
+use routing::index::TunnelSource;
+use routing::reconcile::{Answers, Endpoint};
+use routing::types::notice::Notice;
 use tokio::time::Instant;
 
 use super::EventTarget;

@@ -1,7 +1,7 @@
 //! Runs cloudflared (the *connector*) in the cluster for each tunnel that serves routes or asks for it.
 //!
 //! The reconcile reads the connector's Kubernetes objects every 10 seconds and on watch events, and applies the steps
-//! that `plan::connector` returns. It also fetches the tunnel's token.
+//! that `routing::connector` returns. It also fetches the tunnel's token.
 
 pub(crate) mod health;
 pub(crate) mod objects;
@@ -12,18 +12,17 @@ use cf_api::budget::Class;
 use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
-use plan::connector::{
+use model::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
+use model::next_check::NextCheck;
+use model::{Event, Lookup, MemberId, namespace_owner};
+use routing::connector::{
     ConnectorConfig, Decision, Hold, Location, Owner, Settings, Step, Target, TokenHash, decide, interim,
     predecessor, remove, stop,
 };
-use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
-use plan::model::namespace_owner;
-use plan::model::next_check::NextCheck;
-use plan::routing::index::previous::{ConnectorPlace, RunningTunnels};
-use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
-use plan::routing::model::sources::CLASS;
-use plan::routing::reconcile::{Answers, Endpoint, ReconcileError};
-use plan::{Event, Lookup, MemberId};
+use routing::index::previous::{ConnectorPlace, RunningTunnels};
+use routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
+use routing::reconcile::{Answers, Endpoint, ReconcileError};
+use routing::types::sources::CLASS;
 use serde_json::Value;
 
 use self::health::Observed;
@@ -133,7 +132,7 @@ fn is_moving(work: &ReconcileContext<'_>) -> bool {
     work.plan(|cx| cx.index.previous_defaults().next().is_some()) != Some(false)
 }
 
-/// See [`plan::routing::index::Index::connector_place`]. The Secret is read only while hosts move to a new default tunnel.
+/// See [`routing::index::Index::connector_place`]. The Secret is read only while hosts move to a new default tunnel.
 async fn place(work: &ReconcileContext<'_>, source: &TunnelSource) -> Result<ConnectorPlace, ReconcileError> {
     let running = match source {
         TunnelSource::Default | TunnelSource::Previous(_) if is_moving(work) => {
@@ -144,7 +143,7 @@ async fn place(work: &ReconcileContext<'_>, source: &TunnelSource) -> Result<Con
     Ok(work.plan(|cx| cx.index.connector_place(source, &running)).unwrap_or(ConnectorPlace::Nowhere))
 }
 
-/// See [`plan::routing::index::Index::is_connector_spare`].
+/// See [`routing::index::Index::is_connector_spare`].
 async fn is_spare(
     work: &mut ReconcileContext<'_>,
     source: &TunnelSource,

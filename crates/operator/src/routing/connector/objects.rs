@@ -1,7 +1,7 @@
 //! Reads and writes the Kubernetes objects of one cloudflared connector: its Secret, Deployment and
 //! PodDisruptionBudget.
 //!
-//! `plan::connector` chooses the steps. The response to each patch is fingerprinted, so that the resulting watch event
+//! `routing::connector` chooses the steps. The response to each patch is fingerprinted, so that the resulting watch event
 //! does not trigger another reconcile.
 
 use k8s_openapi::ByteString;
@@ -11,12 +11,12 @@ use kinds::names::{FIELD_MANAGER, connector as key};
 use kube::Api;
 use kube::api::{DeleteParams, Patch, PatchParams, Preconditions};
 use kube::core::{PartialObjectMeta, Status};
-use plan::Lookup;
-use plan::connector::{Apply, Hold, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
-use plan::limits::CONNECTOR_POLL_INTERVAL;
-use plan::routing::index::TunnelToken;
-use plan::routing::index::previous::RunningTunnels;
-use plan::routing::reconcile::ReconcileError;
+use model::Lookup;
+use model::limits::CONNECTOR_POLL_INTERVAL;
+use routing::connector::{Apply, Hold, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
+use routing::index::TunnelToken;
+use routing::index::previous::RunningTunnels;
+use routing::reconcile::ReconcileError;
 use serde_json::{Value, json};
 
 use crate::cache::object::{Object, connector_resource};

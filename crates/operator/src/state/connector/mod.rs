@@ -14,11 +14,11 @@ use kinds::{Key, Reason};
 use kube::core::PartialObjectMeta;
 use kube::runtime::watcher;
 use kube::{Api, Client};
-use plan::connector::{Availability, Contention, Lag, Target};
-use plan::limits::CONNECTOR_POLL_INTERVAL;
-use plan::model::{MemberId, Projection, namespace_owner};
-use plan::routing::index::TunnelSource;
-use plan::routing::model::Notice;
+use model::limits::CONNECTOR_POLL_INTERVAL;
+use model::{MemberId, Projection, namespace_owner};
+use routing::connector::{Availability, Contention, Lag, Target};
+use routing::index::TunnelSource;
+use routing::types::Notice;
 use serde_json::json;
 use tokio::time::Instant;
 

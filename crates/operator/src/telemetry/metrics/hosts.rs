@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Reason;
-use plan::model::MemberId;
-use plan::trace::{Affected, HostState, Summary};
+use model::MemberId;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::Registry;
+use trace::{Affected, HostState, Summary};
 
 use super::gauge_value;
 use crate::limits::{HOST_SERIES_MAX, HOST_UP_SERIES_MAX};
@@ -224,7 +224,7 @@ fn in_turns<'h, G: Ord>(
 #[cfg(test)]
 mod tests {
     use kinds::Key;
-    use plan::trace::Access;
+    use trace::Access;
 
     use super::*;
 

@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use plan::CredId;
-use plan::decide::account::TOKEN_EXPIRES_AT;
+use model::CredId;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::Registry;
+use resources::decide::account::TOKEN_EXPIRES_AT;
 
 use super::hosts::{HostCheckGauges, HostGauges};
 use super::rate_limit::Account;
@@ -38,7 +38,7 @@ pub struct Scrape {
     /// The state of the host check, if it is on.
     pub host_check: Option<HostCheckGauges>,
     /// The pools and health checks that have a result, with that result.
-    pub health: Vec<(plan::MemberId, bool)>,
+    pub health: Vec<(model::MemberId, bool)>,
 }
 
 impl Scrape {

@@ -16,15 +16,15 @@ use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kinds::{Key, Kind};
 use kube::runtime::watcher;
 use kube::{Api, Client, ResourceExt};
-use plan::routing::model::watched::Watched;
-use plan::routing::source::gateway::objects::GRPC_ROUTE;
-use plan::trace::ENDPOINT_SLICE;
+use model::Source;
+use routing::source::gateway::objects::GRPC_ROUTE;
+use routing::types::watched::Watched;
 use tokio::time::Instant;
+use trace::ENDPOINT_SLICE;
 
 use self::sinks::{
     ConfigMaps, Connectors, EndpointSlices, GrpcRoutes, Namespaces, Objects, RoutingSink, Secrets, SourceSink,
 };
-use crate::cache::Source;
 use crate::cache::scope::{EVERYWHERE, kind_apis, metadata_apis, routing_apis};
 use crate::limits::KUBERNETES_PAGE;
 use crate::state::Shared;

@@ -8,12 +8,13 @@ use kinds::{Key, Kind, Resource, names};
 use kube::ResourceExt;
 use kube::core::PartialObjectMeta;
 use kube::runtime::watcher;
-use plan::publisher::sources::unlisted;
-use plan::routing::model::watched::Watched;
+use model::Source;
+use routing::publisher::sources::unlisted;
+use routing::types::watched::Watched;
 
 use super::{Sink, key_of};
 use crate::cache::object::{self, Object};
-use crate::cache::{Source, slice};
+use crate::cache::slice;
 use crate::limits::{CONFIG_MAP_PAGE, ENDPOINT_SLICE_PAGE, SOURCE_FAILURES_MAX};
 use crate::state::Shared;
 use crate::state::connector::ConnectorWatch;

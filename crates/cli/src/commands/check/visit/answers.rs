@@ -2,7 +2,7 @@
 
 use http::header::{LOCATION, SET_COOKIE, WWW_AUTHENTICATE};
 use percent_encoding::percent_decode_str;
-use plan::trace::Promise;
+use trace::Promise;
 use url::Url;
 
 use super::client::{Client, Failure, Head};

@@ -1,7 +1,7 @@
 //! Recognizes the answers that no visitor can get past: Cloudflare's errors about a host, and redirects into a private network.
 
-use plan::publisher::is_public;
-use plan::trace::is_public_name;
+use routing::publisher::is_public;
+use trace::is_public_name;
 use url::{Host, Url};
 
 /// The ports at which Cloudflare's proxy accepts plain HTTP, and HTTPS.

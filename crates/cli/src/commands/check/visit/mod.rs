@@ -1,7 +1,7 @@
 //! `kflare check --visit`: requests each host as a stranger would, and compares the answer with the manifests.
 //!
 //! A request reports only what its answer proves. Everything else is unknown, which is never green and never fails.
-//! `plan::trace::Targets` chooses the URLs, `client` sends the requests, and `answers` judges them.
+//! `trace::Targets` chooses the URLs, `client` sends the requests, and `answers` judges them.
 
 mod answers;
 mod client;
@@ -13,7 +13,7 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures::StreamExt;
-use plan::trace::{Skip, Targets};
+use trace::{Skip, Targets};
 use url::Url;
 
 pub(super) use self::client::Client;

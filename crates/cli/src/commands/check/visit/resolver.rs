@@ -8,8 +8,8 @@ use http::Request;
 use http::header::ACCEPT;
 use operator::Transport;
 use operator::telemetry::error_chain;
-use plan::publisher::is_public;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
+use routing::publisher::is_public;
 use serde::Deserialize;
 use tower::ServiceExt;
 

@@ -148,13 +148,13 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
             add_record(world, &zone, "A", host, "192.0.2.1");
             add_record(world, &zone, "TXT", mark, heritage);
         }
-        let mark = plan::dns::owner_record::name("app.example.com", "example.com", false);
+        let mark = model::dns::owner_record::name("app.example.com", "example.com", false);
         add_record(
             world,
             &zone,
             "TXT",
             &mark,
-            &plan::dns::owner_record::content(&mark, "app.example.com", "edge"),
+            &model::dns::owner_record::content(&mark, "app.example.com", "edge"),
         );
         world.cloudflare.put_tunnel(ACCOUNT_ID, &json!({"name": "by-file"})).unwrap();
         put(world, "list", ACCOUNT_ID, json!({"name": "hosts", "kind": "hostname"}));
@@ -299,9 +299,10 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let of_zones: Vec<&str> =
             lines.iter().map(|line| line.path.as_str()).filter(|path| path.contains("/zones/")).collect();
         let distinct = std::collections::BTreeSet::from_iter(&of_zones).len();
-        let kinds = plan::shape::inventory::children(kinds::kind("Zone").unwrap());
+        let kinds = resources::shape::inventory::children(kinds::kind("Zone").unwrap());
         let kinds = kinds.filter(|kind| kind.routes.item.starts_with("/zones/"));
-        let lists = kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, ACCOUNT_ID, "z"));
+        let lists =
+            kinds.flat_map(|kind| resources::shape::inventory::ObjectList::all(kind, ACCOUNT_ID, "z"));
         let lists = std::collections::BTreeSet::from_iter(lists.map(|it| it.request().unwrap().0.uri()));
         let settings = kinds::KINDS.iter().map(|kind| kind.settings().endpoints.len().saturating_sub(1));
         let lists = (lists.len() + settings.sum::<usize>()) as u64;
@@ -367,7 +368,7 @@ fn the_tunnel_of_an_ingress_controller_is_skipped_whatever_is_exported() {
                 &zone,
                 "CNAME",
                 &format!("to-{name}.example.com"),
-                &plan::dns::tunnel_target(&id),
+                &model::dns::tunnel_target(&id),
             );
         }
         let mark = "_ctic_managed.to-renamed.example.com";
@@ -376,7 +377,7 @@ fn the_tunnel_of_an_ingress_controller_is_skipped_whatever_is_exported() {
             &zone,
             "TXT",
             mark,
-            &plan::dns::owner_record::content(mark, "to-renamed.example.com", "old"),
+            &model::dns::owner_record::content(mark, "to-renamed.example.com", "old"),
         );
         let mark = "_ctic_managed.marked.example.com";
         add_record(
@@ -384,7 +385,7 @@ fn the_tunnel_of_an_ingress_controller_is_skipped_whatever_is_exported() {
             &zone,
             "TXT",
             mark,
-            &plan::dns::owner_record::content(mark, "marked.example.com", "marked"),
+            &model::dns::owner_record::content(mark, "marked.example.com", "marked"),
         );
         let comment = "managed by strrl.dev/cloudflare-tunnel-ingress-controller, tunnel [commented]";
         let record =

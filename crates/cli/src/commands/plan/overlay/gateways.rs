@@ -4,11 +4,11 @@
 use kinds::names::gateway::PUBLISH_THROUGH;
 use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
-use plan::MemberId;
-use plan::routing::model::{RoutingConfig, Watched};
-use plan::routing::source::Topology;
-use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
-use plan::routing::source::gateway::{adopt_retained, preview, tunnel_manifest};
+use model::MemberId;
+use routing::source::Topology;
+use routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use routing::source::gateway::{adopt_retained, preview, tunnel_manifest};
+use routing::types::{RoutingConfig, Watched};
 use serde_json::json;
 
 use super::{Layer, OverlayError};

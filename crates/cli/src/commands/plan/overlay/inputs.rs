@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::table::Source;
 use kinds::{Key, names};
+use model::MemberId;
+use model::placeholder::placeholder_id;
 use operator::cache::object;
-use plan::MemberId;
-use plan::model::placeholder::placeholder_id;
 use serde_json::{Value, json};
 
 use super::{Intent, Layer, OverlayError, is};

@@ -15,12 +15,11 @@ use jiff::Timestamp;
 use kinds::json::as_text;
 use kinds::table::Scope;
 use kinds::{Key, Kind, Resource, names};
+use model::placeholder::placeholder_id;
+use model::{MemberId, policy};
 use operator::cache::object::Object;
 use operator::preview::World;
-use plan::MemberId;
-use plan::model::placeholder::placeholder_id;
-use plan::model::policy;
-use plan::routing::model::config::RoutingConfig;
+use routing::types::config::RoutingConfig;
 use serde_json::{Value, json};
 
 pub(super) use self::error::OverlayError;
@@ -263,7 +262,7 @@ impl<'c> Layer<'c> {
                     let new = || placeholder_id(&MemberId { kind: "Namespace", key: Key::new("", &name) });
                     let uid = base.map_or_else(new, |live| text(live, "uid"));
                     let labels =
-                        plan::protective::namespace_labels(kinds::resource::Meta { uid, ..metadata });
+                        model::protective::namespace_labels(kinds::resource::Meta { uid, ..metadata });
                     if let Some(laid) = &mut self.overlay.traffic
                         && self.overlay.world.namespaces.get(&name) != Some(&labels)
                     {

@@ -2,7 +2,7 @@
 
 use kinds::json::as_text;
 use kinds::table::Scope;
-use plan::routing::source::gateway::objects::HTTP_ROUTE;
+use routing::source::gateway::objects::HTTP_ROUTE;
 use serde_json::json;
 
 use super::{Intent, Layer};

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::table::Scope;
 use kinds::{Key, names};
-use plan::MemberId;
-use plan::model::access::selects;
+use model::MemberId;
+use model::access::selects;
 use serde_json::Value;
 
 use super::Layer;

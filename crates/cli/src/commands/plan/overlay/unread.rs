@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use kinds::Key;
 use kinds::names::LOGIN;
 use kinds::table::Source;
-use plan::model::resources::account_kind;
-use plan::routing::model::Role;
-use plan::routing::model::sources::SourceSettings;
-use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
-use plan::routing::source::ingress::INGRESS;
+use model::resources::account_kind;
+use routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use routing::source::ingress::INGRESS;
+use routing::types::Role;
+use routing::types::sources::SourceSettings;
 
 use super::{Intent, Layer, Unread};
 use crate::commands::plan::{gaps, notes};

@@ -291,7 +291,7 @@ fn host_ownership_gives_a_host_to_the_wildcard_of_another_namespace() {
         serve(world, &(namespace.to_owned() + "---\n" + &wildcard)).await;
         serve(world, &ingress(CLASS, "web", "").replace(HOST, "grafana.apps.example.com")).await;
         world.crash();
-        world.set_host_ownership(plan::routing::model::HostOwnership::Namespace);
+        world.set_host_ownership(routing::types::HostOwnership::Namespace);
         expect![[r#"
             ! grafana.apps.example.com reaches another namespace
                 Why      its visitors get Service proxy/web in place of default/web
@@ -302,7 +302,7 @@ fn host_ownership_gives_a_host_to_the_wildcard_of_another_namespace() {
         .assert_eq(&view(&ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap()));
         run(world).await;
         let host = followed(&read(world, world.ways().0).await, "grafana.apps.example.com", None);
-        assert_eq!(host.state, plan::trace::State::Broken);
+        assert_eq!(host.state, trace::State::Broken);
         assert!(host.cause().unwrap().contains("HostNotAllowed") && host.down.is_empty(), "{host:?}");
     });
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use expect_test::expect;
-use plan::trace::State;
+use trace::State;
 
 use super::super::gate::FailOn::{Down, NewPublic};
 use super::audiences::view;

@@ -60,8 +60,7 @@ pub(crate) async fn serve_both(world: &mut World, parameters: &str) {
     );
     let conditions = json!([{ "type": "Accepted", "status": "True" }]);
     let parent = json!({ "parentRef": { "name": "proxy" }, "controllerName": "example.com/envoy", "conditions": conditions });
-    let routes =
-        operator::cache::object::watched_resource(plan::routing::source::gateway::objects::HTTP_ROUTE);
+    let routes = operator::cache::object::watched_resource(routing::source::gateway::objects::HTTP_ROUTE);
     let routes = kube::Api::<kube::api::DynamicObject>::namespaced_with(world.ways().0, "default", &routes);
     let patch = kube::api::Patch::Merge(json!({ "status": { "parents": [parent] } }));
     routes.patch_status("shop", &Default::default(), &patch).await.unwrap();

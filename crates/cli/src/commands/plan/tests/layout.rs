@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use expect_test::expect;
 use kinds::cloudflared::LiveRule;
-use plan::routing::index::preview::LiveState;
+use routing::index::preview::LiveState;
 use serde_json::json;
 
 use super::super::gate::FailOn;

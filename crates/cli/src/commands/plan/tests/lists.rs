@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use expect_test::expect;
-use plan::FieldDiff;
+use model::FieldDiff;
 use serde_json::json;
 
 use super::super::text::fields::Fields;

@@ -37,7 +37,7 @@ mod rejected;
 mod requests;
 mod required_check;
 mod revert;
-mod routing;
+mod routes;
 mod rules;
 mod same;
 mod secret_content;
@@ -52,9 +52,9 @@ mod workers;
 
 use harness::world::{Options, World};
 use kinds::Key;
-use plan::MemberId;
-use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
-use plan::routing::model::sources::SourceSettings;
+use model::MemberId;
+use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+use routing::types::sources::SourceSettings;
 
 use super::action::Action;
 use super::text::Section;
@@ -120,7 +120,7 @@ async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Re
         config,
         routing_objects::is_asked_for(&manifests) || !ask.urls.is_empty() || ask.prune.is_some(),
     );
-    let prune = ask.prune.map(|selector| plan::model::selector::parse(selector).unwrap());
+    let prune = ask.prune.map(|selector| model::selector::parse(selector).unwrap());
     let urls: Vec<String> = ask.urls.iter().map(|url| (*url).to_owned()).collect();
     let question = PlanRequest {
         manifests,
@@ -181,8 +181,7 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         connector: None,
     });
     ingress.flags = ingress.flags.or_else(|| is_asked_for.then(unsaid));
-    let settings =
-        plan::model::Settings { rename_grace: std::time::Duration::ZERO, ..(*config.settings).clone() };
+    let settings = model::Settings { rename_grace: std::time::Duration::ZERO, ..(*config.settings).clone() };
     Config { routing: Some(ingress), settings: settings.into(), ..config }
 }
 

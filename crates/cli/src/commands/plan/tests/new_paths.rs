@@ -1,8 +1,8 @@
 //! Tests what the commands say of paths on another namespace's host, and of a restriction that is added to a served route.
 
 use harness::world::Options;
-use plan::routing::model::HostOwnership;
-use plan::trace::State;
+use routing::types::HostOwnership;
+use trace::State;
 
 use super::audiences::view;
 use super::clusters::{beside_serving_cluster, perform, with_options};
@@ -111,6 +111,6 @@ fn the_holder_of_a_host_is_known_after_it_has_renamed_its_route() {
         assert!(!reaches_copy(world, "/").await);
         let findings = plan_of(world, &Apply(renamed("typo"))).await;
         let effects = Vec::from_iter(findings.visitors.view.changes.iter().map(|change| change.effect));
-        assert_eq!(effects, [plan::trace::Effect::Down]);
+        assert_eq!(effects, [trace::Effect::Down]);
     });
 }

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use plan::model::finding::Entry;
-use plan::trace::{Effect, State};
+use model::finding::Entry;
+use trace::{Effect, State};
 
 use super::super::gate::FailOn::{self, Down, NewPublic, Public};
 use super::clusters::{perform, with_options};

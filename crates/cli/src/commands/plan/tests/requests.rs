@@ -4,9 +4,9 @@ use std::sync::{Arc, Mutex};
 
 use bytes::Bytes;
 use http::Request;
+use model::act::{GENERATED, HIDDEN, Verb};
+use model::{Act, Request as Asked};
 use operator::{Operator, Transport};
-use plan::model::act::{GENERATED, HIDDEN, Verb};
-use plan::{Act, Request as Asked};
 use serde_json::Value;
 use tower::ServiceExt;
 use tower::util::BoxCloneSyncService;
@@ -133,13 +133,13 @@ pub(super) fn line(act: &Act) -> String {
         }
         Asked::Kubernetes(asked) => {
             let plural = match asked.target {
-                plan::model::act::Target::Kind(name) | plan::model::act::Target::KindStatus(name) => {
+                model::act::Target::Kind(name) | model::act::Target::KindStatus(name) => {
                     kinds::kind(name).map_or("", |kind| kind.plural)
                 }
-                plan::model::act::Target::Secret => "secrets",
-                plan::model::act::Target::Lease => "leases",
-                plan::model::act::Target::Route(kind) | plan::model::act::Target::RouteStatus(kind) => {
-                    &plan::routing::model::watched::Watched::of(kind).unwrap().plural.to_lowercase()
+                model::act::Target::Secret => "secrets",
+                model::act::Target::Lease => "leases",
+                model::act::Target::Route(kind) | model::act::Target::RouteStatus(kind) => {
+                    &routing::types::watched::Watched::of(kind).unwrap().plural.to_lowercase()
                 }
             };
             let path = if asked.verb == Verb::Create {

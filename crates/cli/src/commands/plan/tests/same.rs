@@ -9,8 +9,8 @@ use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::world::{DefaultTunnelFlags, TUNNEL};
 use lab::budget;
 use lab::simulation::draw;
-use plan::MemberId;
-use plan::model::placeholder::{is_placeholder_id, placeholder_id};
+use model::MemberId;
+use model::placeholder::{is_placeholder_id, placeholder_id};
 use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 

@@ -77,8 +77,8 @@ fn a_request_marks_the_value_as_a_secret_so_that_no_logged_error_quotes_it() {
         let findings = ask(world, Ask::apply(&manifests(0, "", ""))).await.unwrap();
         let error = json!({ "message": format!("Target {} is not allowed", RECORDS[0].1[0]) }).to_string();
         let form = findings.acts.iter().find_map(|act| match &act.request {
-            plan::model::Request::Cloudflare { call, .. } => call.form.as_ref(),
-            plan::model::Request::Kubernetes(_) => None,
+            model::Request::Cloudflare { call, .. } => call.form.as_ref(),
+            model::Request::Kubernetes(_) => None,
         });
         assert_hidden(str::from_utf8(&form.unwrap().erased_from(error.as_bytes())).unwrap());
     });

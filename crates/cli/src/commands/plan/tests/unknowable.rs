@@ -1,8 +1,8 @@
 //! Removes from a request what a plan cannot know, so that the rest can be compared with what the operator sends.
 
 use kinds::table::IdFormat;
-use plan::model::placeholder::{is_placeholder_id, placeholder_id};
-use plan::{Act, MemberId, Request as Asked};
+use model::placeholder::{is_placeholder_id, placeholder_id};
+use model::{Act, MemberId, Request as Asked};
 use serde_json::Value;
 
 use super::*;

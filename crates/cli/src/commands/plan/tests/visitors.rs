@@ -7,9 +7,9 @@ use expect_test::expect;
 use harness::edge::{Edge, Entry};
 use lab::budget;
 use operator::preview::Visitors;
-use plan::trace::Effect;
 use sandbox::fault::{Fault, Target};
 use serde_json::json;
+use trace::Effect;
 
 use super::clusters::{perform, with_options};
 use super::*;

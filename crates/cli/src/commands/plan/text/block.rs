@@ -1,6 +1,6 @@
 //! The unit of a plan's text: a heading with its details, and how its lines are wrapped.
 
-use plan::predict::shown;
+use resources::predict::shown;
 use textwrap::{Options, WordSeparator, WordSplitter};
 
 use super::topic::Topic;

@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::as_items;
-use plan::audit::ListDifference;
-use plan::predict::shown;
+use model::audit::ListDifference;
+use resources::predict::shown;
 use serde_json::Value;
 
 use super::yaml::{self, INLINE_MAX, inline};

@@ -9,8 +9,8 @@ use kinds::names::routing::TUNNEL_DOMAIN;
 use kinds::spec_form::{self, BINDINGS};
 use kinds::upload::HIDDEN;
 use kinds::{Kind, Resource};
-use plan::audit::{Action, ChangeRecord};
-use plan::{FieldDiff, MemberId};
+use model::audit::{Action, ChangeRecord};
+use model::{FieldDiff, MemberId};
 use serde_json::Value;
 
 use super::{difference, yaml};

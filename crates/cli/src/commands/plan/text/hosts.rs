@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::cloudflared::LiveRule;
 use kinds::listing::abridged;
-use plan::dns::HostOutcome;
-use plan::routing::index::preview::{LiveState, TunnelRoutes};
-use plan::routing::tunnel::opened::Opened;
-use plan::trace::{
-    BackendChange, Effect, Entry, Host, NAMED_USERS, Outcome, Question, Trace, VisitorChange, VisitorsView,
-};
+use model::dns::HostOutcome;
+use model::finding::Entry;
+use routing::index::preview::{LiveState, TunnelRoutes};
+use routing::tunnel::opened::Opened;
 use serde_json::Value;
+use trace::{
+    BackendChange, Effect, Host, NAMED_USERS, Outcome, Question, Trace, VisitorChange, VisitorsView,
+};
 
 use super::block::{Block, Line};
 use super::rules::{HostRules, LOGIN};

@@ -22,7 +22,7 @@ mod yaml;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use plan::model::{MemberId, listed};
+use model::{MemberId, listed};
 
 use self::block::{Block, Line};
 pub(super) use self::topic::Section;

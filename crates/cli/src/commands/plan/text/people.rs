@@ -6,7 +6,7 @@ use std::sync::Arc;
 use jiff::SignedDuration;
 use kinds::listing::abridged;
 use operator::preview::Visitors;
-use plan::trace::{Direction, Effect, PersonChange, VisitorsView};
+use trace::{Direction, Effect, PersonChange, VisitorsView};
 
 use super::block::{Block, Line};
 use super::marked;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use model::{Act, ListedRule, MemberId};
 use operator::preview::PhaseOrder;
-use plan::model::{Act, ListedRule, MemberId};
 
 use crate::commands::plan::phases::rows;
 use crate::output::{Style, Tone, harmless};

@@ -1,8 +1,8 @@
 //! Says what happens to the DNS records of a route's host.
 
 use kinds::names::routing::{MARK_PREFIX, TUNNEL_DOMAIN};
-use plan::dns::{HostOutcome, HostPlan, RecordWrite};
-use plan::model::host_proof::HostProof;
+use model::dns::{HostOutcome, HostPlan, RecordWrite};
+use model::host_proof::HostProof;
 use serde_json::{Map, Value};
 
 use super::block::Line;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use plan::predict::shown;
-use plan::{Act, MemberId, Request};
+use model::{Act, MemberId, Request};
+use resources::predict::shown;
 
 use crate::output::harmless;
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use kinds::table::Traits;
-use plan::shape::POSITION;
-use plan::{Act, MemberId, audit};
+use model::{Act, MemberId, audit};
+use resources::shape::POSITION;
 use serde_json::Value;
 
 use super::block::{Block, Line};

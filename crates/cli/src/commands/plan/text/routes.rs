@@ -1,8 +1,8 @@
 //! Says what a plan has for routes and tunnels, and not for one host: Events, refusals, failed reads, and the `--url` values.
 
-use plan::model::placeholder::is_placeholder_id;
-use plan::routing::index::preview::{LiveState, TunnelRoutes};
-use plan::routing::model::Notice;
+use model::placeholder::is_placeholder_id;
+use routing::index::preview::{LiveState, TunnelRoutes};
+use routing::types::Notice;
 
 use super::block::{Block, Line};
 use super::topic::Topic;

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kinds::cloudflared::LiveRule;
 use kinds::json::without;
-use plan::routing::model::{NOT_FOUND, Path, PathKind, matches_all};
-use plan::routing::tunnel::dot_segments;
+use model::path::{Path, PathKind, matches_all};
+use routing::tunnel::dot_segments;
+use routing::types::NOT_FOUND;
 use serde_json::{Value, json};
 
 use super::block::Line;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use kinds::listing::abridged;
-use plan::trace::Effect;
+use trace::Effect;
 
 use super::block::{Block, Line};
 use super::topic::{Topic, number};

@@ -1,6 +1,6 @@
 //! What a part of a plan is about. That decides its place in the output, and how the summary counts it.
 
-use plan::trace::Effect;
+use trace::Effect;
 
 use crate::output::Tone;
 

@@ -1,6 +1,6 @@
 //! Formats values as the YAML of a manifest: on one line if they are short, and otherwise as a block.
 
-use plan::predict::shown_value;
+use resources::predict::shown_value;
 use serde_json::Value;
 use serde_saphyr::FlowSeq;
 

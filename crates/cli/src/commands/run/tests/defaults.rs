@@ -6,7 +6,7 @@ use std::path::Path;
 use clap::{CommandFactory, Parser};
 use harness::scenario::Script;
 use harness::world::Flags;
-use plan::model::Settings;
+use model::Settings;
 
 use crate::cluster::installation::OperatorSettings;
 use crate::command_line::{Cli, Command};

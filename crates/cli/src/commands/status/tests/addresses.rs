@@ -42,7 +42,7 @@ async fn described(world: &World) -> String {
     let mut out = String::new();
     for host in all.hosts.iter().filter(|host| host.name != "web.example.com") {
         let (label, cause) =
-            (trace::report::words(host.access, host.entry), host.cause().unwrap_or_default());
+            (diagnosis::report::words(host.access, host.entry), host.cause().unwrap_or_default());
         writeln!(out, "{}", format!("{:?} {} {label} {cause}", host.state, host.name).trim_end()).unwrap();
         if let Some(link) = host.causing_link() {
             assert!(check.contains(&link.health.message), "{check}");

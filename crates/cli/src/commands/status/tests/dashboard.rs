@@ -1,6 +1,6 @@
 //! Tests that the host check reads all that decides a login, and resolves names as Cloudflare does.
 
-use plan::trace::Entry;
+use model::finding::Entry;
 
 use super::expected::{Expected, OK, assert_verdict, fails, warns};
 use super::stories::{object, resource};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kinds::Reason;
-use plan::model::finding::{Finding, Impact};
+use model::finding::{Finding, Impact};
 use sandbox::fault::{Fault, Target};
 
 use super::*;

@@ -27,12 +27,10 @@ mod verdicts;
 mod visitors;
 
 use expect_test::expect;
-use harness::world::Options;
-use plan::trace::{Access, Host};
-use serde_json::json;
-
-use harness::world::{SECRET_NAMESPACE, World};
+use harness::world::{Options, SECRET_NAMESPACE, World};
 use kinds::{Key, names};
+use serde_json::json;
+use trace::{Access, Host};
 
 use super::*;
 use crate::commands::plan::tests::access_routes::traced_by_plan;
@@ -53,7 +51,7 @@ pub(crate) async fn read(world: &World, client: kube::Client) -> Snapshot {
 }
 
 pub(crate) fn followed(snapshot: &Snapshot, host: &str, path: Option<&str>) -> Host {
-    follow(&trace::declared(snapshot).into_facts(), host, path)
+    follow(&diagnosis::declared(snapshot).into_facts(), host, path)
 }
 
 pub(crate) fn traced(snapshot: &Snapshot, url: &str) -> anyhow::Result<String> {

@@ -1,6 +1,6 @@
 //! Tests what `kflare status` and `kflare check` say about a pair of clusters.
 
-use plan::trace::State;
+use trace::State;
 
 use super::visitors::series;
 use super::*;

@@ -1,6 +1,7 @@
 //! Ordinary events, each with what the marks, the metrics and `kflare check` must then say about `web.example.com`.
 
-use plan::trace::{Access, Entry, State, Step};
+use model::finding::{Entry, Step};
+use trace::{Access, State};
 
 use crate::commands::plan::tests::clusters::STANDBY;
 

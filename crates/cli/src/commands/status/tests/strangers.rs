@@ -2,7 +2,7 @@
 
 use harness::checker::visitors::Verdicts;
 use harness::edge::Edge;
-use plan::trace::Entry::{Anybody, Login, Public};
+use model::finding::Entry::{Anybody, Login, Public};
 
 use super::*;
 use crate::commands::plan::tests::planned;
@@ -34,7 +34,7 @@ fn application(policies: &[String], providers: &str) -> String {
 }
 
 /// Policies and the offered providers, with who may enter and words of the warning.
-fn rows() -> Vec<(Vec<String>, &'static str, plan::trace::Entry, &'static str)> {
+fn rows() -> Vec<(Vec<String>, &'static str, model::finding::Entry, &'static str)> {
     let method = |name: &str| format!("{{loginMethod: {{identityProviderRef: {{name: {name}}}}}}}");
     let domain = |domain: &str| format!("{{emailDomain: {{domain: {domain}}}}}");
     let policy = |decision: &str, include: &str, more: &str| {

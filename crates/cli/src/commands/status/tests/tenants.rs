@@ -1,8 +1,7 @@
 //! Tests that the mistakes of one namespace change no verdict on the hosts of another.
 
-use plan::trace::Summary;
-
-use plan::routing::model::HostOwnership;
+use routing::types::HostOwnership;
+use trace::Summary;
 
 use super::*;
 

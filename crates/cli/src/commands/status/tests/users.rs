@@ -2,7 +2,7 @@
 
 use cf_api::token::Secret;
 use operator::preview::GivenToken;
-use plan::routing::model::DefaultTunnelAccess;
+use routing::types::DefaultTunnelAccess;
 use serde_json::Value;
 
 use super::stories::resource;

@@ -5,11 +5,10 @@ use std::time::Duration;
 
 use harness::world::{ACCOUNT_ID, DefaultTunnelFlags, Options, TOKEN, World};
 use kinds::names;
+use routing::types::HostOwnership;
 use sandbox::cloudflare::{Plan, Token, TokenStatus};
 use sandbox::fault::{Fault, Target};
 use serde_json::json;
-
-use plan::routing::model::HostOwnership;
 
 use super::visitors::nonsense_changes_no_verdict;
 use super::*;

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use harness::checker::visitors::{Verdicts, compare};
-use plan::trace::declared::Declared;
-use plan::trace::{Entry, ResourceFacts, Summary};
+use model::finding::Entry;
 use serde_json::Value;
+use trace::declared::Declared;
+use trace::{ResourceFacts, Summary};
 
 use super::stories::{self, Story};
 use super::*;
@@ -132,7 +133,7 @@ async fn decided(world: &World) -> (Value, u8, bool) {
 /// Returns the labels of the host metrics.
 fn labels(declared: Declared) -> Vec<Vec<String>> {
     let Summary { down, without_endpoints, open, standbys, .. } = Summary::of(&declared.into_facts());
-    let label = |host: &plan::trace::Affected| format!("{} {} {:?}", host.host, host.object, host.reason);
+    let label = |host: &trace::Affected| format!("{} {} {:?}", host.host, host.object, host.reason);
     [down, without_endpoints, open, standbys].map(|hosts| hosts.iter().map(label).collect()).into()
 }
 

@@ -7,21 +7,22 @@ use std::sync::Arc;
 use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use kube::Client;
+use model::finding::Step;
+use model::message::listed;
 use operator::Transport;
 use operator::cloudflare::transport::BASE_URL;
 use operator::preview::{GivenToken, read_logins};
-use plan::model::message::listed;
-use plan::trace::live::Live;
-use plan::trace::{Health, Logins, State, Step};
+use trace::live::Live;
+use trace::{Health, Logins, State};
 
 pub(super) use self::report::UserReport;
 use super::arguments::{self, Format, Request, StatusArguments};
 use super::lookup;
 use crate::cloudflare::calls::Calls;
 use crate::cluster::{Installation, Secrets, Snapshot};
+use crate::diagnosis;
 use crate::flags::cloudflare_url;
 use crate::output::{Page, Progress, ProgressHandle, format, harmless, print, tell};
-use crate::trace;
 
 const UNSEEN: &str = "cannot see the logins that were made or changed there";
 const PERMISSIONS: &str = "the permissions \"Access: Apps and Policies: Read\" and \"Access: Organizations, Identity Providers, and Groups: Read\"";
@@ -85,7 +86,7 @@ pub(super) async fn report(
     user: String,
     request: Option<&Request>,
 ) -> anyhow::Result<UserReport> {
-    let (facts, config) = (trace::declared(snapshot).into_facts(), &snapshot.installation.config);
+    let (facts, config) = (crate::diagnosis::declared(snapshot).into_facts(), &snapshot.installation.config);
     if lookup::lacks_kflare(snapshot, &facts) {
         bail!(lookup::NO_KFLARE);
     }

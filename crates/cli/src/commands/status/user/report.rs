@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use plan::model::message::listed;
-use plan::trace::{Answer, Grant, Health, HostReach, Reach, State, Verdict};
+use model::message::listed;
 use serde::Serialize;
+use trace::{Answer, Grant, Health, HostReach, Reach, State, Verdict};
 
 use crate::failure::FAILED;
 use crate::output::{Page, Tone};

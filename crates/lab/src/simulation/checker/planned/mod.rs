@@ -22,8 +22,8 @@ use harness::world::World;
 use kinds::cloudflared::PathExpression;
 use kinds::hooks::domain_name::is_below;
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND};
-use plan::trace::{Effect, VisitorChange};
 use serde_json::Value;
+use trace::{Effect, VisitorChange};
 
 use super::planned::behind_gateway::{accept_routes, services};
 use super::planned::probe::{Answer, Gets, Probe};

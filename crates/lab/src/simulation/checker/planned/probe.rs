@@ -5,7 +5,7 @@ use harness::checker::object::text;
 use harness::edge::{EdgeRequest, End, Entry, Route};
 use harness::world::World;
 use kinds::names::routing::TUNNEL_DOMAIN;
-use plan::trace::Effect;
+use trace::Effect;
 
 use super::behind_gateway::Behind;
 

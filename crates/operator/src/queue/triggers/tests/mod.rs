@@ -3,10 +3,10 @@
 mod groups;
 
 use kinds::Resource;
+use model::Source;
 use serde_json::{Value, json};
 
 use super::*;
-use crate::cache::Source;
 use crate::cache::object::{fingerprint, patched};
 use crate::timings::Timings;
 
@@ -56,7 +56,7 @@ impl Tree {
 
     /// Changes an object by an edit of somebody, or as a write of our own.
     fn change(&mut self, member: &MemberId, patch: &Value, is_own: bool) {
-        let plan::Lookup::Found(base) = self.cache.get(member.kind, &member.key) else { panic!("{member}") };
+        let model::Lookup::Found(base) = self.cache.get(member.kind, &member.key) else { panic!("{member}") };
         let mut after = patched(&base, patch).unwrap();
         let version: u64 = after.metadata.resource_version.parse().unwrap();
         after.metadata.resource_version = (version + 1).to_string();

@@ -9,9 +9,9 @@ use std::time::Duration;
 use bytes::Bytes;
 use harness::scenario::simulate;
 use http::{Request, Response};
-use plan::trace::Promise;
 use tokio::time::Instant;
 use tower::util::BoxCloneSyncService;
+use trace::Promise;
 
 use super::*;
 use crate::commands::check::report::Verdict::{Failed, Passed, Skipped, Warning};

@@ -205,7 +205,7 @@ fn the_hosts_of_a_sandbox_are_never_asked_for_at_the_real_edge() {
 
 #[test]
 fn a_host_whose_route_asks_for_https_answers_plain_http_until_its_zone_redirects() {
-    use plan::trace::State;
+    use trace::State;
 
     use crate::commands::status::tests::{followed, read};
 
