@@ -25,9 +25,6 @@ pub mod upload;
 
 #[rustfmt::skip]
 mod generated;
-#[cfg(test)]
-mod tests;
-
 pub use generated::{CRDS, KINDS};
 pub use reason::Reason;
 pub use resource::{Key, Resource};

@@ -18,9 +18,6 @@ mod remarks;
 pub mod report;
 pub mod shape;
 
-#[cfg(test)]
-mod tests;
-
 pub use decide::lifecycle::resume_updates;
 pub use decide::stage::decide;
 pub use observe::absorb::absorb;

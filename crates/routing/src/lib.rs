@@ -17,6 +17,3 @@ pub mod reconcile;
 pub mod source;
 pub mod tunnel;
 pub mod types;
-
-#[cfg(test)]
-mod tests;

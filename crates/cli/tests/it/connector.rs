@@ -170,7 +170,7 @@ fn by_hand() -> Value {
 }
 
 fn situations() -> Vec<Value> {
-    let data = include_str!("../../../routing/testdata/old_connectors.json");
+    let data = include_str!("../../../../testing/unit/testdata/old_connectors.json");
     serde_json::from_str(data).unwrap()
 }
 

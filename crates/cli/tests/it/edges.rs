@@ -22,6 +22,7 @@ const EDGES: &[(&str, &[&[&str]])] = &[
     ("kflare", &[&PURE, &["harness", "operator", "sandbox"]]),
     ("lab", &[&PURE, &["harness", "kflare", "operator", "sandbox"]]),
     ("fuzz", &[&PURE, &["harness", "kflare", "sandbox"]]),
+    ("unit", &[]),
     ("kindgen", &[]),
     ("xtask", &[&["kindgen"]]),
 ];
@@ -159,7 +160,7 @@ fn one_tls_stack() {
 #[test]
 fn every_crate_of_the_workspace_has_its_edges_here() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let mut crates: BTreeSet<String> = ["fuzz", "xtask"].map(str::to_owned).into();
+    let mut crates: BTreeSet<String> = ["fuzz", "unit", "xtask"].map(str::to_owned).into();
     for entry in std::fs::read_dir(root).expect("crates/ can be listed") {
         crates.insert(entry.expect("an entry of crates/").file_name().to_string_lossy().into_owned());
     }

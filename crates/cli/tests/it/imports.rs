@@ -190,6 +190,21 @@ fn the_simulated_edge_imports_neither_an_engine_nor_the_operator() {
     }
 }
 
+/// A witness that is examined with kflare's own code proves nothing.
+#[test]
+fn the_tests_of_the_sandbox_import_nothing_else_of_ours() {
+    let mut files = code_of("../testing/unit");
+    files.retain(|(path, _)| path.contains("/src/cloudflare/") || path.contains("/src/kubernetes/"));
+    assert!(!files.is_empty());
+    for (file, code) in files {
+        let is_ours = |path: &str| {
+            let first = path.split("::").next().unwrap();
+            ENGINES.contains(&first) || ["kinds", "cf_api"].contains(&first)
+        };
+        assert_eq!(paths(&code).into_iter().find(|(path, _)| is_ours(path)), None, "in {file}");
+    }
+}
+
 #[test]
 fn import_cycles_are_small() {
     for name in ENGINES.into_iter().chain(["kinds", "cf-api", "operator", "cli"]) {

@@ -5,7 +5,7 @@
 //! as duplicates. Validation rules must explain their purpose, and requests must match Cloudflare's API schemas. The
 //! record lifecycle is tested by scenarios.
 
-#[path = "../../../kinds/src/hooks/dns_record/tests/random.rs"]
+#[path = "../../../../testing/unit/src/hooks/dns_record/random.rs"]
 mod random;
 
 use bytes::Bytes;

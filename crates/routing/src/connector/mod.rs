@@ -31,14 +31,11 @@ mod migration;
 mod predecessor;
 mod removal;
 mod revision;
-mod settings;
+pub mod settings;
 mod step;
 mod subset;
 mod template;
 mod warnings;
-
-#[cfg(test)]
-mod tests;
 
 pub use self::arguments::ArgumentError;
 pub use self::availability::{Availability, Pods, cause};

@@ -107,7 +107,7 @@ pub enum Replicas {
 
 /// The names, labels and owner reference of a connector's objects.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Layout {
+pub struct Layout {
     pub(super) namespace: String,
     pub(super) deployment: String,
     pub(super) secret: String,
@@ -115,7 +115,7 @@ pub(super) struct Layout {
     pub(super) token_key: &'static str,
     pub(super) container: &'static str,
     /// The key and value of the label that identifies an object as managed by kflare.
-    pub(super) proof: (&'static str, String),
+    pub proof: (&'static str, String),
     /// The labels that select the Pods.
     pub(super) selector: Value,
     /// The name that STRRL's ingress controller sets in the Pod template. Omitting it would roll the Pods.
@@ -126,7 +126,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub(super) fn of(location: &Location) -> Result<Self, Hold> {
+    pub fn of(location: &Location) -> Result<Self, Hold> {
         match location {
             Location::Flags { namespace, owner } => Ok(Self {
                 namespace: namespace.clone(),

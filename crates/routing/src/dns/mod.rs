@@ -20,7 +20,8 @@ use model::dns::{HostOutcome, HostPlan, LiveRecord, owner_record};
 use self::desired::TunnelName;
 use self::host::HostPlanner;
 pub use self::notices::host_notices;
-pub(crate) use self::scope::{LiveRecords, OtherWriters, Placement, Takeover, ZoneScope};
+pub use self::scope::{LiveRecords, ZoneScope};
+pub(crate) use self::scope::{OtherWriters, Placement, Takeover};
 use crate::types::sources::ANY_ROUTE;
 
 /// Whether the records prove that this tunnel has served routes before: a host has both a CNAME to the tunnel and an
@@ -42,7 +43,7 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
 }
 
 /// Plans every host of the zone that a route lists or that has a record owned by kflare, sorted by name.
-pub(crate) fn plan_zone(
+pub fn plan_zone(
     scope: &ZoneScope<'_>,
     standing: &LiveRecords<'_>,
     others: &OtherWriters<'_>,
@@ -68,7 +69,7 @@ pub(crate) fn plan_zone(
 
 /// Returns the lowercase IDs of unknown tunnels that the CNAMEs of owned hosts point at. The caller must look them up,
 /// because kflare treats such a CNAME as its own only if the tunnel has been deleted.
-pub(crate) fn unknown_tunnels(scope: &ZoneScope<'_>, standing: &LiveRecords<'_>) -> BTreeSet<String> {
+pub fn unknown_tunnels(scope: &ZoneScope<'_>, standing: &LiveRecords<'_>) -> BTreeSet<String> {
     let addresses = standing.owned.iter().flat_map(|host| standing.zone.addresses(host));
     addresses.filter(|record| scope.target_of(record).is_none()).filter_map(LiveRecord::tunnel).collect()
 }

@@ -14,17 +14,17 @@ use crate::types::comment::Template;
 
 /// The inputs for planning one zone, other than its live records.
 #[derive(Clone, Copy)]
-pub(crate) struct ZoneScope<'a> {
+pub struct ZoneScope<'a> {
     /// The zone to plan.
-    pub(crate) zone: &'a Zone,
+    pub zone: &'a Zone,
     /// Every zone of the account, this one included.
     pub(crate) zones: &'a [Zone],
     /// The desired state of all hosts, in any zone.
     pub(crate) desired_hosts: &'a DesiredHosts,
     /// The tunnels that this kflare instance serves routes through.
-    pub(crate) tunnels: &'a [TunnelName],
+    pub tunnels: &'a [TunnelName],
     /// The lowercase IDs of tunnels that Cloudflare reports as deleted.
-    pub(crate) deleted_tunnels: &'a BTreeSet<String>,
+    pub deleted_tunnels: &'a BTreeSet<String>,
     /// The template for record comments. With `None`, no comments are written.
     pub(crate) comments: Option<&'a Template>,
     /// The maximum comment length, in characters, that the zone's Cloudflare plan allows.
@@ -59,7 +59,7 @@ impl ZoneScope<'_> {
 
 /// What decides between the routes and the other writers of a zone. By default, there are none.
 #[derive(Default)]
-pub(crate) struct OtherWriters<'a> {
+pub struct OtherWriters<'a> {
     pub(crate) registry: Option<&'a Registry>,
     pub(crate) publishers: Publishers,
     /// The hosts that another namespace holds, each with the cause.
@@ -96,14 +96,14 @@ pub(crate) struct Takeover<'a> {
 }
 
 /// The zone's records, and the hosts among them that this cluster's routes own.
-pub(crate) struct LiveRecords<'a> {
+pub struct LiveRecords<'a> {
     pub(crate) zone: ZoneRecords<'a>,
     pub(crate) owned: BTreeSet<String>,
 }
 
 impl<'a> LiveRecords<'a> {
     /// Indexes the records of the zone in `scope`.
-    pub(crate) fn new(scope: &ZoneScope<'a>, live: &'a [LiveRecord]) -> Self {
+    pub fn new(scope: &ZoneScope<'a>, live: &'a [LiveRecord]) -> Self {
         let zone = ZoneRecords::new(scope.zone, live);
         let with_txt = zone.routed_hosts().filter(|(_, tunnel)| scope.is_our_name(tunnel));
         let mut owned = BTreeSet::from_iter(with_txt.map(|(host, _)| host.to_owned()));

@@ -66,7 +66,7 @@ pub(crate) fn differs(live: Option<&[Value]>, wanted: &[Rule]) -> bool {
 /// A tunnel's live configuration with other rules. It is serialized rule by rule, because thousands of rules take
 /// megabytes as a [`Value`].
 #[derive(Serialize)]
-pub(crate) struct NewConfig<'a, R = Rule> {
+pub struct NewConfig<'a, R = Rule> {
     #[serde(rename = "ingress")]
     rules: &'a [R],
     #[serde(flatten)]
@@ -75,7 +75,7 @@ pub(crate) struct NewConfig<'a, R = Rule> {
 
 impl<'a, R: Serialize> NewConfig<'a, R> {
     /// Preserves all other fields of the `live` configuration.
-    pub(crate) fn new(live: Option<&'a Value>, rules: &'a [R]) -> Self {
+    pub fn new(live: Option<&'a Value>, rules: &'a [R]) -> Self {
         let fields = live.and_then(Value::as_object).into_iter().flatten();
         Self { rules, others: fields.filter(|(name, _)| *name != "ingress").collect() }
     }
@@ -83,7 +83,7 @@ impl<'a, R: Serialize> NewConfig<'a, R> {
     /// Fails if cloudflared would reject the settings, the `changed` rules or the last rule. The others are live already,
     /// and compiling their paths again would make each edit of a large tunnel expensive. They are compiled only if the
     /// change could take the whole list over a limit on its size.
-    pub(crate) fn validate(&self, changed: &Range<usize>) -> Result<(), ValidationError> {
+    pub fn validate(&self, changed: &Range<usize>) -> Result<(), ValidationError> {
         let count = self.rules.len();
         let part = self.rules.iter().enumerate().filter(|(at, _)| changed.contains(at) || at + 1 == count);
         let part = NewConfig { rules: &Vec::from_iter(part.map(|it| it.1)), others: self.others.clone() };

@@ -56,7 +56,7 @@ pub enum RoutingChange {
 
 /// Returns the changes from the `live` to the `wanted` rules of a tunnel, each with the Ingress that it concerns.
 /// `edited` has the rules of the manifests that are replaced, whose changes are the user's own.
-pub(crate) fn routing_changes(
+pub fn routing_changes(
     all: &[Arc<Exposed>],
     live: &[Value],
     wanted: &[Rule],

@@ -15,7 +15,7 @@ pub(crate) mod login_paths;
 pub(crate) mod marks;
 pub mod notice;
 pub mod options;
-pub(crate) mod parse;
+pub mod parse;
 mod path_report;
 pub(crate) mod protection;
 pub mod recorded_tunnels;

@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 /// Returns the spec, or a message for the user.
-pub(crate) fn spec<T: Default + DeserializeOwned>(object: &Resource) -> Result<T, String> {
+pub fn spec<T: Default + DeserializeOwned>(object: &Resource) -> Result<T, String> {
     // The API server drops most nulls, so a copy is rarely needed.
     let spec = match has_null(&object.spec) {
         true => serde_json::from_value(without_nulls(&object.spec)),

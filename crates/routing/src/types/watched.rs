@@ -24,7 +24,7 @@ pub struct Watched {
     /// Whether a CRD defines it, so that a cluster may lack it.
     pub is_optional: bool,
     /// Drops the fields that are never read.
-    pub(crate) prune: fn(&mut Resource),
+    pub prune: fn(&mut Resource),
 }
 
 /// The part that a watched kind has in routing.

@@ -7,20 +7,20 @@ mod access;
 mod account;
 mod addresses;
 mod call;
-mod conformance;
+pub mod conformance;
 mod control;
 mod dns;
 mod envelope;
 mod gateway;
 mod hold;
-mod multipart;
+pub mod multipart;
 mod objects;
 mod plan;
-mod products;
+pub mod products;
 mod query;
 mod rate_limit;
-mod route;
-mod service;
+pub mod route;
+pub mod service;
 mod state;
 mod subscription;
 mod switches;
@@ -31,9 +31,6 @@ mod user;
 mod zone;
 mod zone_calls;
 mod zone_filter;
-
-#[cfg(test)]
-mod tests;
 
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
@@ -150,6 +147,12 @@ impl Cloudflare {
     #[must_use]
     pub fn take_violations(&self) -> Vec<SchemaViolation> {
         self.shared.witness.get().map(SchemaChecker::take).unwrap_or_default()
+    }
+
+    /// The listed exceptions to the schemas that nothing has needed so far, if requests are checked.
+    #[must_use]
+    pub fn unused_schema_exceptions(&self) -> Option<Vec<String>> {
+        self.shared.witness.get().map(SchemaChecker::unused)
     }
 
     /// How much was held against the facts so far.

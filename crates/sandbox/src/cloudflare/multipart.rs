@@ -13,7 +13,7 @@ pub(super) struct Part {
 }
 
 /// The contents of a body's parts by their names; none when it is not what `content_type` says.
-pub(super) fn parts(content_type: &str, body: &[u8]) -> Option<BTreeMap<String, Vec<u8>>> {
+pub fn parts(content_type: &str, body: &[u8]) -> Option<BTreeMap<String, Vec<u8>>> {
     Some(
         typed_parts(content_type, body)?
             .into_iter()

@@ -247,8 +247,7 @@ pub(super) fn ids(path: &str) -> Vec<String> {
 }
 
 /// Every operation: method and template.
-#[cfg(test)]
-pub(super) fn operations() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn operations() -> impl Iterator<Item = (&'static str, &'static str)> {
     rows().map(|row| (row.method, row.template))
 }
 

@@ -71,11 +71,12 @@ impl CloudflareService {
 }
 
 /// A request whose body has arrived.
-pub(super) struct Arrived {
-    pub(super) method: Method,
-    pub(super) uri: Uri,
-    pub(super) headers: HeaderMap,
-    pub(super) body: Bytes,
+#[allow(missing_docs, reason = "the parts of an HTTP request")]
+pub struct Arrived {
+    pub method: Method,
+    pub uri: Uri,
+    pub headers: HeaderMap,
+    pub body: Bytes,
 }
 
 /// What becomes of a request.
@@ -87,10 +88,11 @@ enum Outcome {
 
 /// An answer before it is HTTP.
 #[derive(Clone, Debug)]
-pub(super) struct Answer {
+pub struct Answer {
     pub(super) status: u16,
     pub(super) content_type: &'static str,
-    pub(super) body: Bytes,
+    /// What follows the headers.
+    pub body: Bytes,
     /// Headers other than the content type.
     pub(super) headers: Vec<(&'static str, String)>,
     /// The body never ends.
@@ -404,7 +406,7 @@ fn answered(reply: Reply, left: Left) -> Answer {
 }
 
 /// An answer that is not counted against the rate limit, such as that of a proxy in front of the API.
-pub(super) fn page(status: u16, content_type: &'static str, body: impl Into<Bytes>) -> Answer {
+pub fn page(status: u16, content_type: &'static str, body: impl Into<Bytes>) -> Answer {
     Answer {
         status,
         content_type,

@@ -64,7 +64,8 @@ pub enum Permission {
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PermissionGroup {
     pub(super) read: &'static str,
-    pub(super) edit: &'static str,
+    /// The name of the permission to write.
+    pub edit: &'static str,
     /// The product's objects belong to zones, not to accounts.
     pub(super) is_zone_scoped: bool,
     /// Where the dashboard lists it.

@@ -46,8 +46,6 @@ mod status;
 mod store;
 mod strategic;
 mod table;
-#[cfg(test)]
-mod tests;
 mod tracking;
 mod types;
 mod uri;
@@ -156,6 +154,16 @@ impl ApiServer {
     #[must_use]
     pub fn service(&self) -> KubernetesService {
         KubernetesService::new(self.clone())
+    }
+
+    /// The path of the collection that an object of this type belongs to, if the type is served.
+    #[must_use]
+    pub fn collection_path(&self, api_version: &str, kind: &str, namespace: &str) -> Option<String> {
+        let endpoint = self.state().registry.for_object(api_version, kind)?;
+        let root = if endpoint.group.is_empty() { "api" } else { "apis" };
+        let scope =
+            if endpoint.resource.namespaced { format!("namespaces/{namespace}/") } else { String::new() };
+        Some(format!("/{root}/{}/{scope}{}", endpoint.api_version(), endpoint.resource.plural))
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

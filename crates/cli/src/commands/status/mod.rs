@@ -76,7 +76,7 @@ async fn show(arguments: &StatusArguments, request: Option<&Request>) -> anyhow:
 }
 
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
-    let facts = crate::diagnosis::declared(snapshot).into_facts();
+    let facts = diagnosis::declared(snapshot).into_facts();
     let lacks_kflare = lookup::lacks_kflare(snapshot, &facts);
     let (tree, hosts) = match request {
         Some(_) if lacks_kflare => anyhow::bail!(lookup::NO_KFLARE),
@@ -95,12 +95,12 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
     };
     let mut operator = state.because(&snapshot.installation.summary);
     operator.message.extend(snapshot.events.is_leader_new.then(|| format!("; {JUST_STARTED}")));
-    let host_check = crate::diagnosis::host_check::last_check(snapshot);
+    let host_check = diagnosis::host_check::last_check(snapshot);
     // Without the Tunnels, this cluster's own would look like another.
     let other_tunnels = if snapshot.unread.contains_key(TUNNEL_KIND) {
         BTreeMap::new()
     } else {
-        crate::diagnosis::other_tunnels::of(&facts, &hosts)
+        diagnosis::other_tunnels::of(&facts, &hosts)
     };
     let cluster = String::new();
     Ok(Report {

@@ -227,7 +227,7 @@ fn taken(world: &World, tunnel: &str, config: &Value) -> Value {
 fn wanted() -> BTreeMap<&'static str, Vec<&'static str>> {
     let mut wanted: BTreeMap<_, Vec<_>> = BTreeMap::new();
     let mut name = "";
-    for line in include_str!("../../../../routing/testdata/old_controller.writes.txt").lines() {
+    for line in include_str!("../../../../../testing/unit/testdata/old_controller.writes.txt").lines() {
         match line.strip_prefix("  ") {
             Some(write) => wanted.entry(name).or_default().push(write),
             None => name = line.split(' ').next().unwrap(),
@@ -238,7 +238,8 @@ fn wanted() -> BTreeMap<&'static str, Vec<&'static str>> {
 
 fn situations() -> Vec<Situation> {
     let situations: Vec<Situation> =
-        serde_json::from_str(include_str!("../../../../routing/testdata/old_controller.json")).unwrap();
+        serde_json::from_str(include_str!("../../../../../testing/unit/testdata/old_controller.json"))
+            .unwrap();
     assert!(situations.len() > 70);
     situations
 }

@@ -17,8 +17,8 @@ pub(super) enum Line {
 
 /// The parts and zone file syntax of a structured record type.
 #[derive(Debug)]
-pub(super) struct Layout {
-    pub(super) parts: &'static [Part],
+pub struct Layout {
+    pub parts: &'static [Part],
     pub(super) line: Line,
 }
 

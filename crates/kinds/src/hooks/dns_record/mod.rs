@@ -13,16 +13,13 @@ mod line;
 mod other_domain;
 mod parameters;
 mod part;
-mod record_type;
+pub mod record_type;
 mod settings;
 mod short_target;
 mod structured;
 mod target;
 mod text;
 mod validation;
-
-#[cfg(test)]
-mod tests;
 
 use std::collections::BTreeMap;
 

@@ -44,9 +44,9 @@ pub(super) enum Form {
 
 /// One field of a structured record type.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Part {
+pub struct Part {
     /// The field's name in Cloudflare's `data`.
-    pub(super) name: &'static str,
+    pub name: &'static str,
     pub(super) form: Form,
     /// An optional part defaults to 0 or the empty string.
     pub(super) is_required: bool,

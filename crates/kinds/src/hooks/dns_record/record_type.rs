@@ -8,7 +8,8 @@ use crate::json;
 
 /// The record types that kflare manages, which are all that Cloudflare supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum RecordType {
+#[allow(missing_docs, reason = "each is named after its type")]
+pub enum RecordType {
     A,
     Aaaa,
     Caa,
@@ -33,7 +34,8 @@ pub(super) enum RecordType {
 }
 
 impl RecordType {
-    pub(super) const NAMES: &[(&str, Self)] = &[
+    /// Each type, after its name in DNS.
+    pub const NAMES: &[(&str, Self)] = &[
         ("A", Self::A),
         ("AAAA", Self::Aaaa),
         ("CAA", Self::Caa),
@@ -58,7 +60,7 @@ impl RecordType {
     ];
 
     /// Reads the type of a spec, a request body or a Cloudflare record.
-    pub(super) fn of(record: &Value) -> Option<Self> {
+    pub fn of(record: &Value) -> Option<Self> {
         let written = json::text(record, "type");
         Self::NAMES.iter().find(|(name, _)| *name == written).map(|(_, found)| *found)
     }
@@ -74,7 +76,7 @@ impl RecordType {
     }
 
     /// The layout of the type's `data`, or `None` for a type that uses `content`.
-    pub(super) fn layout(self) -> Option<&'static Layout> {
+    pub fn layout(self) -> Option<&'static Layout> {
         match self {
             Self::Caa => Some(&layout::CAA),
             Self::Cert => Some(&layout::CERT),

@@ -5,9 +5,6 @@ mod body;
 mod canonical;
 mod export;
 mod expression;
-#[cfg(test)]
-mod tests;
-
 use sha2::{Digest, Sha256};
 
 pub(crate) use self::body::{body, convert as to_wire};

@@ -36,7 +36,7 @@ pub(super) fn prune(class: &mut Resource) {
 }
 
 /// Selects an Ingress by the legacy class annotation or, if that does not match, by its IngressClass.
-pub(crate) fn select(ingress: &Resource, classes: &Objects, settings: &SourceSettings) -> Selection {
+pub fn select(ingress: &Resource, classes: &Objects, settings: &SourceSettings) -> Selection {
     let Ok(spec) = parse::spec::<Spec>(ingress) else { return Selection::Unknown(None) };
     if ingress.metadata.annotations.get(key::LEGACY_CLASS) == Some(&settings.ingress_class) {
         return Selection::DefaultTunnel;

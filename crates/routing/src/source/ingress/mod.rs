@@ -16,7 +16,7 @@ use kinds::table::Scope;
 use model::gitops;
 
 pub use self::builder::expose;
-pub(crate) use self::class::select;
+pub use self::class::select;
 pub(crate) use self::controller::{ClassName, Comparison, Controller, ControllerPath, HostRule, Outline};
 pub(crate) use self::published::{PublishedClass, mistyped_request};
 use super::interface::StatusForm;
@@ -45,7 +45,7 @@ pub const INGRESS_CLASS: Watched = Watched {
     prune: class::prune,
 };
 
-pub(crate) const SOURCE: RouteSource = RouteSource {
+pub const SOURCE: RouteSource = RouteSource {
     watched: &[INGRESS, INGRESS_CLASS],
     route: INGRESS,
     class: INGRESS_CLASS,

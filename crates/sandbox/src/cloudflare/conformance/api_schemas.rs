@@ -124,7 +124,6 @@ impl Facts {
         self.operations.get(name)
     }
 
-    #[cfg(test)]
     pub(super) fn operations(&self) -> impl Iterator<Item = &String> {
         self.operations.keys()
     }

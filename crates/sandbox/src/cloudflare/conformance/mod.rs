@@ -34,7 +34,7 @@ const MISFITS_MAX: usize = 100;
 
 /// What did not fit so far.
 #[derive(Debug, Default)]
-pub(super) struct SchemaChecker {
+pub struct SchemaChecker {
     seen: Mutex<Seen>,
 }
 
@@ -57,7 +57,7 @@ struct Seen {
 
 impl SchemaChecker {
     /// Looks at one request and what the API answered, if it did; `path` comes without the base path.
-    pub(super) fn note(&self, arrived: &Arrived, path: &str, answer: Option<&Answer>) {
+    pub fn note(&self, arrived: &Arrived, path: &str, answer: Option<&Answer>) {
         let operation = operation_of(arrived.method.as_str(), path);
         let ours = is_ours(arrived).then(|| request(&operation, arrived, path));
         let theirs = answer.map(|answer| response(&operation, answer));
@@ -80,12 +80,12 @@ impl SchemaChecker {
         self.seen.lock().unwrap_or_else(PoisonError::into_inner).checked
     }
 
-    pub(super) fn take(&self) -> Vec<SchemaViolation> {
+    /// Returns the violations since the last call.
+    pub fn take(&self) -> Vec<SchemaViolation> {
         std::mem::take(&mut self.seen.lock().unwrap_or_else(PoisonError::into_inner).violations)
     }
 
     /// Exceptions that nothing fell under.
-    #[cfg(test)]
     pub(super) fn unused(&self) -> Vec<String> {
         let seen = self.seen.lock().unwrap_or_else(PoisonError::into_inner);
         let unused = EXCEPTIONS.iter().enumerate().filter(|(place, _)| !seen.excused.contains(place));
@@ -94,8 +94,7 @@ impl SchemaChecker {
 }
 
 /// The operations that have schemas.
-#[cfg(test)]
-pub(super) fn known_operations() -> BTreeSet<String> {
+pub fn known_operations() -> BTreeSet<String> {
     FACTS.operations().cloned().collect()
 }
 

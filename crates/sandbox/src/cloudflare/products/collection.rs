@@ -13,18 +13,18 @@ use crate::cloudflare::route::{BodyKind, Row};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
-pub(in crate::cloudflare) struct Collection {
-    pub(in crate::cloudflare) name: &'static str,
-    pub(in crate::cloudflare) permission: PermissionGroup,
+pub struct Collection {
+    pub name: &'static str,
+    pub permission: PermissionGroup,
     /// The path for list and create, and the path of one object.
-    pub(in crate::cloudflare) path: &'static str,
+    pub path: &'static str,
     pub(super) item: &'static str,
     /// `PUT`, `PATCH`, both or neither.
-    pub(in crate::cloudflare) updates: &'static [&'static str],
+    pub updates: &'static [&'static str],
     /// A PUT keeps what it leaves out, as a PATCH does.
     pub(super) put_merges: bool,
     /// The members with the ID, and with what a person calls the object.
-    pub(in crate::cloudflare) id: &'static str,
+    pub id: &'static str,
     pub(super) key: &'static str,
     /// Turns 32 hexadecimal digits into an ID.
     pub(super) new_id: fn(&str) -> String,
@@ -41,7 +41,7 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) fields: &'static [Field],
     pub(super) not_found: Error,
     /// The error for a duplicate key, if keys are unique.
-    pub(in crate::cloudflare) exists: Option<Error>,
+    pub exists: Option<Error>,
     /// Without page sizes, one response has all objects.
     pub(super) pages: Option<PageBounds>,
     /// The error for invalid paging. Without it, a page size that is too large is capped.
@@ -191,7 +191,7 @@ impl Write<'_> {
 
 /// An API error: its HTTP status, code and message.
 #[derive(Clone, Copy)]
-pub(in crate::cloudflare) struct Error(pub(super) u16, pub(super) u32, pub(super) &'static str);
+pub struct Error(pub(super) u16, pub(super) u32, pub(super) &'static str);
 
 impl Error {
     /// Replaces `{}` in the message.

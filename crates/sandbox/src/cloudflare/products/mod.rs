@@ -164,7 +164,8 @@ pub(super) struct Context<'a> {
     pub(super) scope: &'a str,
 }
 
-pub(super) fn collections() -> impl Iterator<Item = &'static Collection> {
+/// The products that are plain collections of objects.
+pub fn collections() -> impl Iterator<Item = &'static Collection> {
     ALL.iter().filter_map(|product| product.collection)
 }
 

@@ -44,7 +44,7 @@ const RULES: [&str; 3] = [
 
 /// Rules in Cloudflare's form, with every parameter of its SDK.
 const EVERY_PARAMETER: &str =
-    include_str!("../../../../../sandbox/src/cloudflare/tests/products/rule_samples.json");
+    include_str!("../../../../../../testing/unit/src/cloudflare/products/rule_samples.json");
 
 pub(crate) struct Filler<'w> {
     pub(crate) world: &'w World,

@@ -1,0 +1,4 @@
+//! Tests of the hooks in `kinds`.
+
+mod dns_record;
+mod rule;
