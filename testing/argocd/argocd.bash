@@ -1,4 +1,4 @@
-# Starts Argo CD on a local Git repository, and works with its Applications. Sourced by testing/argocd/run.
+# Starts Argo CD on a local Git repository, and works with its Applications. Sourced by testing/argocd/in-namespace.
 # shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch.
 
 # Seconds between two comparisons of an Application that nothing else triggers. Argo CD's default is two to three minutes.
