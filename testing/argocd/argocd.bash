@@ -1,5 +1,5 @@
 # Starts Argo CD on a local Git repository, and works with its Applications. Sourced by testing/argocd/in-namespace.
-# shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch.
+# shellcheck shell=bash disable=SC2154 # testing/lib/sandbox.bash sets scratch.
 
 # Seconds between two comparisons of an Application that nothing else triggers. Argo CD's default is two to three minutes.
 RESYNC=10

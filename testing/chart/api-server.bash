@@ -1,6 +1,6 @@
-# The chart's steps in .ci/kube-apiserver: admission, and upgrades, which use `lookup`. No Pod runs here.
+# The chart's steps in testing/kube-apiserver/run: admission, and upgrades, which use `lookup`. No Pod runs here.
 # It expects the CRDs and roles that kubectl installed, and the samples.
-# shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch.
+# shellcheck shell=bash disable=SC2154 # testing/lib/sandbox.bash sets scratch.
 
 HELM=${HELM:-$(.ci/tool helm)}
 CHART=deploy/charts/kflare

@@ -1,4 +1,4 @@
-"""Tests of the rendered chart. .ci/chart runs them, with HELM and KFLARE naming the programs."""
+"""Tests of the rendered chart. testing/chart/run runs them, with HELM and KFLARE naming the programs."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""Measures external-dns and kflare on equal sandboxes, and prints a Markdown table. Run it with `.ci/external-dns bench`."""
+"""Measures external-dns and kflare on equal sandboxes, and prints a Markdown table. Run it with `testing/external-dns/run bench`."""
 
 import re
 import resource

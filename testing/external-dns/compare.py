@@ -1,4 +1,4 @@
-"""Compares the records of external-dns and of a DNSPublisher. Run it with .ci/external-dns.
+"""Compares the records of external-dns and of a DNSPublisher. Run it with testing/external-dns/run.
 
 Each case has two sandboxes with equal objects. external-dns fills the zones of one, and kflare those of the other. The records
 must be equal, and neither program may write to the other's zones. All of this is checked again after an edit of the objects.
@@ -122,7 +122,7 @@ def main() -> None:
     checks |= {"refusals": refusals, "planted-difference": planted_difference}
     names, failed = sys.argv[1:] or list(checks), []
     if not set(names) <= set(checks):
-        sys.exit(f"usage: .ci/external-dns [bench | CASE...]; the cases are: {' '.join(checks)}")
+        sys.exit(f"usage: testing/external-dns/run [bench | CASE...]; the cases are: {' '.join(checks)}")
     for name in names:
         began = time.monotonic()
         try:

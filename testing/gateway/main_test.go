@@ -32,7 +32,7 @@ var (
 func TestMain(m *testing.M) {
 	// Otherwise the tests would change the user's current cluster.
 	if os.Getenv("CONTROL_URL") == "" {
-		log.Fatal("run these tests with .ci/gateway")
+		log.Fatal("run these tests with testing/gateway/run")
 	}
 	// The conformance suite adds to the global scheme, which is not safe while the node reads it.
 	kinds := runtime.NewScheme()

@@ -1,5 +1,5 @@
 // Package gateway tests kflare's routing with real requests, which pass from a stand-in for Cloudflare's edge through
-// the real cloudflared to imitated Pods. The stand-ins run in the test's process. Run it with .ci/gateway.
+// the real cloudflared to imitated Pods. The stand-ins run in the test's process. Run it with testing/gateway/run.
 package gateway
 
 import (

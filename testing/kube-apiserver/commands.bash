@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Checks `kflare plan` and `kflare export` against kubectl and a real API server. Sourced by .ci/kube-apiserver.
+# Checks `kflare plan` and `kflare export` against kubectl and a real API server. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch, cloudflare_url and token.
 
 # plan ARGUMENTS...: fails if the plan fails or is blocked.

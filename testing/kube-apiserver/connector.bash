@@ -1,6 +1,6 @@
-# The connector's steps in .ci/kube-apiserver: Pod Security, admission, availability and rollouts.
+# The connector's steps in testing/kube-apiserver/run: Pod Security, admission, availability and rollouts.
 # They expect the CloudflareAccount and the Zone of the samples, and no running operator.
-# shellcheck shell=bash disable=SC2154 # .ci/kube-apiserver and .ci/sandbox.bash set the variables.
+# shellcheck shell=bash disable=SC2154 # testing/kube-apiserver/run and testing/lib/sandbox.bash set the variables.
 
 # create_tenant NAME: a namespace that enforces Pod Security `restricted`. Sets `connector` to its future Deployment.
 create_tenant() {

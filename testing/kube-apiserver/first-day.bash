@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A new user's first day, with the values of `kflare init`: the quick start, a recipe, a Zone and an export, and then the way back,
-# which must need no annotation. Sourced by .ci/kube-apiserver.
+# which must need no annotation. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch.
 
 use_namespace() { quietly config set-context --current --namespace "$1"; }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Follows the pages that a new user starts with, each route on an empty cluster. Sourced by .ci/kube-apiserver.
+# Follows the pages that a new user starts with, each route on an empty cluster. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch, cloudflare_url and operator.
 
 QUICK_START=docs/quick-start.md

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Checks that renaming, moving and uninstalling lose nothing. Sourced by .ci/kube-apiserver.
+# Checks that renaming, moving and uninstalling lose nothing. Sourced by testing/kube-apiserver/run.
 # It expects a running operator, and neither resources nor Cloudflare objects.
 # shellcheck disable=SC2154 # The caller sets token.
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Follows the guides for upgrading, moving, rolling back and uninstalling. Sourced by .ci/kube-apiserver.
+# Follows the guides for upgrading, moving, rolling back and uninstalling. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch, cloudflare_url and token.
 
 # steps_of PAGE FIRST LAST [SKIP]: a script of the page's shell blocks and manifests between the lines that match the two

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Continues `guides_work_in_order` with the shell steps of the other guides, in the same cluster, and then uninstalls.
-# Sourced by .ci/kube-apiserver.
+# Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch.
 
 reason_is() { field_is '{.status.conditions[?(@.type=="Ready")].reason}' "$@"; } # REASON OBJECT...
@@ -267,7 +267,7 @@ guides_with_steps_are_followed() {
         steps_of "$page" '^' '^' '^(#[^\n]*\n)*apiVersion:' >"$scratch/steps" || continue
         grep -qE "$changes" "$scratch/steps" || continue
         [[ " ${exempt[*]} " == *" ${page#docs/} "* ]] || grep -qE "(follow[a-z_]*|steps_succeed) (docs/)?${page#docs/} " \
-            .ci/moving-in testing/kube-apiserver/*.bash || fail "no test follows the steps of $page: add them to ${BASH_SOURCE[0]}"
+            testing/moving-in/run testing/kube-apiserver/*.bash || fail "no test follows the steps of $page: add them to ${BASH_SOURCE[0]}"
     done
     holds "each guide with steps that change something is followed"
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Follows the guides to the annotation kflare.dev/login, after the quick start. Sourced by .ci/kube-apiserver.
+# Follows the guides to the annotation kflare.dev/login, after the quick start. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch.
 
 # The registry's records are left out, because they are renewed.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Prunes Namespaces after the quick start, with the chart's defaults and the real clock. Sourced by .ci/kube-apiserver.
+# Prunes Namespaces after the quick start, with the chart's defaults and the real clock. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch.
 
 PREVIEWS=10

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Tries what a developer, an administrator and the operator may do after the quick start. Sourced by .ci/kube-apiserver.
+# Tries what a developer, an administrator and the operator may do after the quick start. Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154,SC2016 # The caller sets scratch, and the variables in single quotes are those of jq.
 
 OPERATOR=system:serviceaccount:kflare-system:kflare

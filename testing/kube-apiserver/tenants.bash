@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Tries each row of the tenants' table in SECURITY.md, after the quick start and the one command of docs/shared-clusters.md.
-# Sourced by .ci/kube-apiserver.
+# Sourced by testing/kube-apiserver/run.
 # shellcheck disable=SC2154 # The caller sets scratch.
 
 TENANT=team

@@ -1,4 +1,4 @@
-# Unit tests of the chart's alerts. .ci/monitoring renders rules.yaml for the release `kflare` in the namespace `ops`, and
+# Unit tests of the chart's alerts. testing/monitoring/run renders rules.yaml for the release `kflare` in the namespace `ops`, and
 # runs `promtool test rules`. Each series has one sample a minute; `1x9` is ten samples of 1. outages.py tests the timing of
 # the alerts for hosts and probes.
 rule_files: [rules.yaml]

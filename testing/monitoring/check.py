@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """check.py PROMETHEUS_URL DASHBOARD [--host-check]: checks the dashboard and the alerts against a Prometheus that scrapes kflare.
 
-Prints each problem and exits with 1 if there is one. .ci/monitoring causes the activity that the checks expect. The queries
-that need the host check, probes or an outage are checked only with --host-check, after the activity of .ci/monitoring-hosts.
+Prints each problem and exits with 1 if there is one. testing/monitoring/run causes the activity that the checks expect. The queries
+that need the host check, probes or an outage are checked only with --host-check, after the activity of testing/monitoring/run-hosts.
 """
 
 import json
@@ -76,7 +76,7 @@ def expand(query: str, variables: dict[str, str]) -> str:
 
 
 def needs_host_check(query: str) -> bool:
-    """Returns true if the query has a metric that only the activity of .ci/monitoring-hosts is sure to cause."""
+    """Returns true if the query has a metric that only the activity of testing/monitoring/run-hosts is sure to cause."""
     return HOST_CHECK_METRIC.search(query) is not None
 
 

@@ -1,4 +1,4 @@
-# The zones, tunnels and logins of .ci/monitoring-hosts. The zone and the tunnels that it breaks are separate, so that
+# The zones, tunnels and logins of testing/monitoring/run-hosts. The zone and the tunnels that it breaks are separate, so that
 # their outages hide no other.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
@@ -70,7 +70,7 @@ spec:
   domain: login.example.com
   policies: [{name: Me, decision: allow, include: [{email: {email: me@example.com}}]}]
 ---
-# The probes get their 502 from this tunnel. .ci/monitoring-hosts gives it a rule and a record.
+# The probes get their 502 from this tunnel. testing/monitoring/run-hosts gives it a rule and a record.
 apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata: {name: bad-gateway, namespace: default}

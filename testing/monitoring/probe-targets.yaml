@@ -1,4 +1,4 @@
-# Ingresses that .ci/probes.bash discovers without applying them. The Probe must select only one URL, and only once.
+# Ingresses that testing/monitoring/probes.bash discovers without applying them. The Probe must select only one URL, and only once.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: other-class}

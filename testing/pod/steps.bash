@@ -1,5 +1,5 @@
 # The steps that the parts share. Every step waits for a state, so a slow machine only takes longer.
-# shellcheck shell=bash disable=SC2154,SC2034 # The variables are shared with .ci/sandbox.bash and the parts.
+# shellcheck shell=bash disable=SC2154,SC2034 # The variables are shared with testing/lib/sandbox.bash and the parts.
 
 # Seconds to wait for any one state. The slowest take about a minute, so this only ends a hang.
 DEADLINE=${DEADLINE:-400}

@@ -1,4 +1,4 @@
-// Opens the page of `kflare status -o html` in headless Chromium. .ci/status starts the sandbox with sites.yaml.
+// Opens the page of `kflare status -o html` in headless Chromium. testing/status/run starts the sandbox with sites.yaml.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

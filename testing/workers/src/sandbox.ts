@@ -1,4 +1,4 @@
-// Access to the sandbox that .ci/workers started: kubectl, the stored Cloudflare objects, and a token for other clients.
+// Access to the sandbox that testing/workers/run started: kubectl, the stored Cloudflare objects, and a token for other clients.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-//! Generates each kind's steps for `.ci/kube-apiserver`, from `[scenarios]` and `[[invalid]]`.
+//! Generates each kind's steps for `testing/kube-apiserver/run`, from `[scenarios]` and `[[invalid]]`.
 
 use serde_json::json;
 

@@ -10,7 +10,7 @@ use super::audit::Use;
 
 /// The permissions that no scenario in real time can use.
 const USED_ELSEWHERE: [&str; 2] = [
-    // For the commands in the operator's Pod, which `.ci/kube-apiserver --quick-start` runs.
+    // For the commands in the operator's Pod, which `testing/kube-apiserver/run --quick-start` runs.
     "list events.events.k8s.io",
     // For a changed tunnel name, which needs a restart with other flags.
     "delete deployments.apps controlled-cloudflared-connector-interim in kflare-system",

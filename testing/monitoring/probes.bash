@@ -1,6 +1,6 @@
-# Runs the real blackbox exporter with the module and the Probe of deploy/probes. Sourced by .ci/monitoring-hosts.
+# Runs the real blackbox exporter with the module and the Probe of deploy/probes. Sourced by testing/monitoring/run-hosts.
 # The targets come from the sandbox's Ingresses, and every probe goes to the sandbox's edge on 127.0.0.1.
-# shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch and control_url.
+# shellcheck shell=bash disable=SC2154 # testing/lib/sandbox.bash sets scratch and control_url.
 : "${BLACKBOX_EXPORTER:?the path of the blackbox exporter}"
 
 to_json() { "$KUBECTL" patch --local --type merge --patch '{}' --output json --filename -; }

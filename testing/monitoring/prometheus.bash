@@ -1,7 +1,7 @@
-# Runs `kflare run` and a real Prometheus with the chart's alerts. Sourced by .ci/monitoring and .ci/monitoring-hosts.
+# Runs `kflare run` and a real Prometheus with the chart's alerts. Sourced by testing/monitoring/run and testing/monitoring/run-hosts.
 # shellcheck shell=bash
 : "${HELM:?the path of helm}" "${PROMETHEUS:?the path of prometheus}"
-. .ci/sandbox.bash
+. testing/lib/sandbox.bash
 
 # render TEMPLATE FIRST_LINE [ARGUMENT...]: prints the part of a rendered template after the line that matches.
 render() {

@@ -1,5 +1,5 @@
-# Starts a real control plane, and `kflare run` as one of its ServiceAccounts. Source it after .ci/sandbox.bash.
-# shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch, cloudflare_url and control_url.
+# Starts a real control plane, and `kflare run` as one of its ServiceAccounts. Source it after testing/lib/sandbox.bash.
+# shellcheck shell=bash disable=SC2154 # testing/lib/sandbox.bash sets scratch, cloudflare_url and control_url.
 
 # Seconds to wait for any one state. Most arrive within 2 and the slowest within 140, so this only ends a hang.
 DEADLINE=300

@@ -1,4 +1,4 @@
-# Starts, waits for and stops a private sandbox. Sourced by the checks in .ci that need one.
+# Starts, waits for and stops a private sandbox. Sourced by the suites that need one.
 # Needs KFLARE (the binary) and KUBECTL; leaves no process and no file behind.
 : "${KFLARE:?the path of the kflare binary}" "${KUBECTL:?the path of kubectl}"
 

@@ -1,11 +1,11 @@
-# What the upgrade tests share. Source it after .ci/cluster.bash, with `commit` set to a released commit.
+# What the upgrade tests share. Source it after testing/lib/cluster.bash, with `commit` set to a released commit.
 # shellcheck shell=bash disable=SC2016,SC2154 # The variables in single quotes are those of jq. The caller sets commit and scratch.
 
 released=$PWD/target/released
 source=$scratch/source
 jq=$(.ci/tool jq)
 
-# Pins the default of the older releases, so that any write to a DNS record is a failure. .ci/upgrade-chart tests the change of the comment.
+# Pins the default of the older releases, so that any write to a DNS record is a failure. testing/upgrade/run-chart tests the change of the comment.
 keep_dns_comment() { export DNS_COMMENT_TEMPLATE='managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]'; }
 
 build_release() {
