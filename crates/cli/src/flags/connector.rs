@@ -32,7 +32,7 @@ pub struct ConnectorArguments {
     /// Container image of cloudflared
     ///
     /// Without this flag, an existing Deployment keeps its image, and a new one runs Cloudflare's own
-    /// `cloudflare/cloudflared:2026.11.2`.
+    /// `cloudflare/cloudflared:2026.12.2`.
     #[arg(long, hide_short_help = true, env = "CLOUDFLARED_IMAGE", value_name = "IMAGE", value_parser = trimmed)]
     pub cloudflared_image: Option<String>,
 

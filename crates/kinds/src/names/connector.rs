@@ -22,7 +22,7 @@ pub const TOKEN_VERSION: &str = "strrl.dev/cloudflare-tunnel-token-secret-versio
 /// Deployment annotation with the hash of the customization file.
 pub const CUSTOMIZATION_HASH: &str = "strrl.dev/cloudflared-config-hash";
 /// The image of a new connector: Cloudflare's own build. The chart's `_cloudflared.tpl` repeats it.
-pub const DEFAULT_IMAGE: &str = "cloudflare/cloudflared:2026.11.2";
+pub const DEFAULT_IMAGE: &str = "cloudflare/cloudflared:2026.12.2";
 /// Name of STRRL's ingress controller, as it appears in images, commands and managed fields.
 pub const PREDECESSOR: &str = "cloudflare-tunnel-ingress-controller";
 

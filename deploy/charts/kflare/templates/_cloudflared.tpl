@@ -5,7 +5,7 @@ a repository or only a tag, the rest comes from the running Deployment, so that 
 {{- define "kflare.cloudflaredImage" -}}
 {{- $image := .Values.cloudflared.image -}}
 {{- if or $image.repository $image.tag -}}
-  {{- $official := "cloudflare/cloudflared:2026.11.2" -}}
+  {{- $official := "cloudflare/cloudflared:2026.12.2" -}}
   {{- $fork := "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -}}
   {{- $base := ternary $fork $official (not (empty .Values.resolved.strrl)) -}}
   {{- with lookup "apps/v1" "Deployment" .Release.Namespace "controlled-cloudflared-connector" -}}

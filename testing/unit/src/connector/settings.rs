@@ -99,7 +99,7 @@ fn settings_that_can_never_work_are_refused_with_the_fix() {
         cloudflared has no protocol "HTTP2"; set --cloudflared-protocol to auto, quic or http2
         cloudflared has no protocol "tcp"; set --cloudflared-protocol to auto, quic or http2
         --cloudflared-image-pull-policy: "always" is not a pull policy; use Always, IfNotPresent or Never
-        --cloudflared-image: "cloudflare/cloudflared:" is not an image name; write it like cloudflare/cloudflared:2026.11.2
+        --cloudflared-image: "cloudflare/cloudflared:" is not an image name; write it like cloudflare/cloudflared:2026.12.2
         cloudflared's grace period "60" is invalid; set --grace-period or TUNNEL_GRACE_PERIOD to a duration with a unit, such as 60s, of at most 180s
         cloudflared's grace period "181s" is invalid; set --grace-period or TUNNEL_GRACE_PERIOD to a duration with a unit, such as 60s, of at most 180s
         --cloudflared-extra-args: cloudflared does not accept --max-active-flows before `run`; set the variable TUNNEL_MAX_ACTIVE_FLOWS instead (chart: cloudflared.env)
