@@ -5,7 +5,7 @@
 # `scripts/build-image --binary FILE` packages a binary that was built elsewhere, by replacing the stage `files`.
 
 # This stage always runs on the build machine's architecture and cross-compiles, which is much faster than emulation.
-FROM --platform=$BUILDPLATFORM docker.io/library/rust:1.100.1-bookworm AS build
+FROM --platform=$BUILDPLATFORM docker.io/library/rust:1.100.1-trixie AS build
 ARG TARGETARCH
 WORKDIR /src
 COPY rust-toolchain.toml ./
