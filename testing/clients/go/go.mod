@@ -2,9 +2,10 @@ module kflare.dev/testing/clients/go
 
 go 1.27.0
 
-require github.com/cloudflare/cloudflare-go/v7 v7.9.0
-
-require kflare.dev/testing/clients/stage v0.0.0
+require (
+	github.com/cloudflare/cloudflare-go/v7 v7.17.0
+	kflare.dev/testing/clients/stage v0.0.0
+)
 
 require (
 	github.com/tidwall/gjson v1.14.4 // indirect
