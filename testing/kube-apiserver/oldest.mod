@@ -1,3 +1,4 @@
+// The oldest Kubernetes that kflare supports, with the etcd and the Go that it requires.
 module kflare.dev/kflare/testing/kube-apiserver
 
 go 1.24.0
