@@ -1,23 +1,19 @@
 //! Checks the boundaries between tenants: which namespaces may use an account or a Zone, and what lies outside the
 //! operator's scope. Whatever cannot be checked is refused.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::hooks::domain_name::canonical;
-use kinds::json::{as_items, as_text};
+use kinds::json::as_items;
 use kinds::table::Source;
 use kinds::{Reason, Resource};
 use serde_json::Value;
 
 use crate::hold::Hold;
-use crate::snapshot::{Lookup, Member, has_managed};
-use crate::{applied_list, hosts, policy, private_network};
-
-/// The account's spec field that selects the namespaces that may use it.
-const ALLOWED_NAMESPACES: &str = "allowedNamespaces";
-
-type Labels = BTreeMap<String, String>;
+use crate::member::has_managed;
+use crate::namespace_lists::{ALLOWED_NAMESPACES, has_tenants, includes, is_valid};
+use crate::parents::{account, account_id};
+use crate::{Lookup, Member, applied_list, hosts, policy, rollback};
 
 /// Fails if the member references a resource that this operator does not watch.
 pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
@@ -85,25 +81,13 @@ pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), H
     Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
-/// Whether a namespace may use an account itself, and not only through another namespace's Zone.
-pub fn lists(account: &Resource, namespace: &str, labels: &Lookup<Labels>) -> bool {
-    !has_tenants(account) || includes(&account.spec[ALLOWED_NAMESPACES], namespace, labels) == Ok(true)
-}
-
-/// An unrestricted account has no tenants to keep apart.
-#[must_use]
-pub fn has_tenants(account: &Resource) -> bool {
-    let selection = &account.spec[ALLOWED_NAMESPACES];
-    !selection.is_null() && selection["from"] != "All"
-}
-
 /// Fails if the member's kind is reserved for administrators, and the account does not list its namespace as theirs.
 fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold> {
     if member.kind.hooks.tenancy.reach.is_some() {
-        return private_network::ensure_granted(member, account);
+        return crate::network_grants::ensure_granted(member, account);
     }
     if (member.kind.hooks.tenancy.asks_for_cloudflared)(&member.object.spec) {
-        return private_network::ensure_cloudflared_granted(member, account);
+        return crate::network_grants::ensure_cloudflared_granted(member, account);
     }
     ensure_in_list(member, account, member.kind.restricted_to)
 }
@@ -280,65 +264,25 @@ fn covers(name: &str, host: &str) -> bool {
         || name.strip_prefix('*').is_some_and(|suffix| suffix.starts_with('.') && host.ends_with(suffix))
 }
 
-/// Evaluates a selection of namespaces, which has `from`, `names` and `selector`.
-pub fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
-    if selection["from"] == "All" || as_items(&selection["names"]).iter().any(|name| name == namespace) {
-        return Ok(true);
-    }
-    let selector = &selection["selector"];
-    match labels {
-        _ if selector.is_null() => Ok(false),
-        Lookup::Found(labels) => Ok(selects(selector, labels)),
-        Lookup::Missing => Ok(false),
-        Lookup::Unread => Err(Hold::new(Reason::APIError, "the namespace's labels are not loaded yet")),
-        Lookup::Unknown(why) => {
-            Err(Hold::new(Reason::APIError, format!("cannot read the namespace's labels: {why}")))
-        }
-    }
+/// Returns the member's Cloudflare account ID, provided that its namespace is allowed to use the account.
+pub fn account_of(member: &Member) -> Result<&str, Hold> {
+    let account = account(member)?;
+    rollback::ensure_parents_are_intact(member)?;
+    allowed(member, account)?;
+    account_id(account).ok_or_else(|| {
+        Hold::new(Reason::AccountNotReady, format!("CloudflareAccount {} has no account ID", account.key()))
+    })
 }
 
-/// Evaluates a Kubernetes label selector. An empty selector matches everything, and an invalid one nothing.
-#[must_use]
-pub fn selects(selector: &Value, labels: &Labels) -> bool {
-    let mut wanted = selector["matchLabels"].as_object().into_iter().flatten();
-    is_valid(selector)
-        && wanted.all(|(key, value)| labels.get(key).map(String::as_str) == value.as_str())
-        && as_items(&selector["matchExpressions"])
-            .iter()
-            .all(|expression| matches_expression(expression, labels))
-}
-
-fn matches_expression(expression: &Value, labels: &Labels) -> bool {
-    let label = labels.get(as_text(&expression["key"]));
-    let is_listed =
-        label.is_some_and(|label| as_items(&expression["values"]).iter().any(|value| value == label));
-    match expression["operator"].as_str() {
-        Some("In") => is_listed,
-        Some("NotIn") => !is_listed,
-        Some("Exists") => label.is_some(),
-        _ => label.is_none(),
+/// Returns true if the account's `spec.allowedNamespaces` excludes the member's namespace. If the field is unset, all
+/// namespaces are allowed.
+pub fn is_barred(member: &Member) -> Result<bool, Hold> {
+    let account = account(member)?;
+    match allowed(member, account) {
+        Ok(()) => Ok(false),
+        Err(hold) if hold.reason == Reason::AccountNotAllowed => Ok(true),
+        Err(hold) => Err(hold),
     }
-}
-
-/// Whether a label selector is well-formed. A malformed `NotIn` or `DoesNotExist` would match everything.
-#[must_use]
-pub fn is_valid(selector: &Value) -> bool {
-    let is_word = |word: &str| {
-        word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
-            && word.trim_matches(['-', '_', '.']) == word
-    };
-    let is_key = |key: &str| key.splitn(2, '/').all(|part| !part.is_empty() && is_word(part));
-    let is_value = |value: &Value| value.as_str().is_some_and(is_word);
-    let is_expression = |expression: &Value| {
-        let has_values = as_items(&expression["values"]).iter().next().is_some();
-        let operators = if has_values { ["In", "NotIn"] } else { ["Exists", "DoesNotExist"] };
-        operators.iter().any(|operator| expression["operator"] == *operator)
-            && expression["key"].as_str().is_some_and(is_key)
-            && as_items(&expression["values"]).iter().all(is_value)
-    };
-    let mut labels = selector["matchLabels"].as_object().into_iter().flatten();
-    labels.all(|(key, value)| is_key(key) && is_value(value))
-        && as_items(&selector["matchExpressions"]).iter().all(is_expression)
 }
 
 #[cfg(test)]
@@ -346,6 +290,8 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::namespace_lists::Labels;
+    use crate::namespace_lists::selects;
 
     #[test]
     fn a_wildcard_covers_every_depth_below_its_name_and_nothing_else() {

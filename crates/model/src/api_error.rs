@@ -10,9 +10,8 @@ use kinds::table::{Call, Endpoint, ErrorRule, Field, ParentRead, Permission, Per
 
 use crate::act::{Part, Write};
 use crate::hold::{Hold, NEXT_TRY};
-use crate::limits;
 use crate::message::NEEDS_PERMISSION;
-use crate::snapshot::{Credential, Member, ReadFault};
+use crate::{Credential, Member, ReadFault, limits};
 
 /// Describes a failed request for an error message.
 struct FailedCall<'w> {

@@ -6,8 +6,8 @@
 use kinds::Reason;
 use serde_json::Value;
 
-use crate::context::account_id;
-use crate::snapshot::has_managed;
+use crate::member::has_managed;
+use crate::parents::account_id;
 use crate::{Hold, Member, access, hosts, policy};
 
 fn name(rule: &Member) -> Option<&str> {

@@ -12,7 +12,7 @@ use kinds::{Key, names};
 
 use crate::followed::placeholder;
 use crate::secret_input::APPLIED;
-use crate::snapshot::{Lookup, Member};
+use crate::{Lookup, Member};
 
 /// Returns what stands for an unknown value, given the `type` of the resource that uses it. A record's content must be valid
 /// for its type. No other kind checks the value.

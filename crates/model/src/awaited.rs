@@ -4,10 +4,10 @@ use kinds::table::Parents;
 use kinds::{Reason, Resource};
 use serde_json::Value;
 
-use crate::context::{account_of, found_parents};
+use crate::access::{self, account_of};
 use crate::hold::Hold;
-use crate::snapshot::Member;
-use crate::{access, hosts, policy};
+use crate::parents::found_parents;
+use crate::{Member, hosts, policy};
 
 /// Whether kflare is expected to create or update the object of a resource that is not in sync.
 #[must_use]

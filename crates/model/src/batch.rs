@@ -7,9 +7,10 @@
 use cf_api::error::{ApiError, Class, TransportFailure};
 use jiff::Timestamp;
 
+use crate::Member;
 use crate::act::{Act, Outcome};
 use crate::progress::{FailedBatch, Memory, Split};
-use crate::snapshot::{Member, Snapshot};
+use crate::snapshot::Snapshot;
 use crate::unit::MemberId;
 
 /// The statuses of a gateway that gave up waiting: the standard one, and Cloudflare's own.

@@ -16,16 +16,18 @@ use kinds::{Key, Kind, Reason, Resource, names};
 use crate::access::{self, allowed};
 use crate::act::CredId;
 use crate::claims::holder;
-use crate::create_intent::{CreateIntent, render_key};
-use crate::desired::Desired;
+use crate::create_intent::CreateIntent;
+use crate::desired::{Desired, render_key};
 use crate::finding::{Remark, has_remark};
 use crate::hold::Hold;
 use crate::host_owners::HostZone;
+use crate::member::{SYNCED_HASH, has_managed};
+use crate::parents::{account, account_id, cannot_read};
 use crate::resources::zone_kind;
-use crate::snapshot::{Credential, Lookup, Member, SYNCED_HASH, Snapshot, has_managed};
+use crate::snapshot::Snapshot;
 use crate::{
-    applied_list, followed, grants, hosts, inputs, limits, namesakes, policy, rollback, secret_content,
-    secret_input, tunnel_names,
+    Credential, Lookup, Member, applied_list, followed, grants, hosts, inputs, limits, namesakes, policy,
+    rollback, secret_content, secret_input, tunnel_names,
 };
 
 /// The values that every Cloudflare request for a member needs.
@@ -59,16 +61,6 @@ impl<'m> Context<'m> {
         });
         Self { cred, account, parent, parents, headers, zone, unresolved: BTreeMap::new() }
     }
-}
-
-/// Returns the member's Cloudflare account ID, provided that its namespace is allowed to use the account.
-pub fn account_of(member: &Member) -> Result<&str, Hold> {
-    let account = account(member)?;
-    rollback::ensure_parents_are_intact(member)?;
-    allowed(member, account)?;
-    account_id(account).ok_or_else(|| {
-        Hold::new(Reason::AccountNotReady, format!("CloudflareAccount {} has no account ID", account.key()))
-    })
 }
 
 /// Indicates whether a member's Cloudflare object can be deleted.
@@ -157,11 +149,6 @@ fn resolve<'m>(
     }
     ensure_not_taken(member, reference, resource)?;
     Ok((place, resource))
-}
-
-/// Returns the referenced resources that exist, without any check.
-pub fn found_parents(member: &Member) -> Parents<'_> {
-    member.references.iter().filter_map(|(place, it)| Some((&**place, &**it.found()?))).collect()
 }
 
 /// Whether a referenced resource is being deleted but still has its object. The deletion waits for the resources that refer
@@ -416,48 +403,13 @@ fn unread(reference: &Reference, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold
     cannot_read(&format!("the {} referenced by spec.{}", reference.kind, reference.field), lookup)
 }
 
-fn cannot_read(what: &str, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold {
-    let why = match lookup {
-        Some(Lookup::Unknown(why)) => why.as_str(),
-        _ => "it has not been loaded yet",
-    };
-    Hold::new(Reason::APIError, format!("cannot read {what}: {why}"))
-}
-
-pub fn account(member: &Member) -> Result<&Resource, Hold> {
-    match &member.account {
-        Lookup::Found(account) => Ok(account),
-        Lookup::Missing => Err(Hold::new(
-            Reason::AccountNotFound,
-            "the CloudflareAccount does not exist: create it, or correct the reference to it",
-        )),
-        other => Err(cannot_read("the CloudflareAccount", Some(other))),
-    }
-}
-
 fn external_id<'r>(reference: &Reference, resource: &'r Resource) -> Option<&'r str> {
     kinds::kind(reference.kind)?.shown_id(resource)
-}
-
-/// Returns the Cloudflare account ID of a CloudflareAccount.
-pub fn account_id(account: &Resource) -> Option<&str> {
-    kinds::KINDS.iter().find(|kind| kind.secret.is_some())?.external_id(account)
 }
 
 fn parent_id<'m>(kind: &Kind, parents: &Parents<'m>) -> &'m str {
     let of = |reference: &'static Reference| external_id(reference, parents.get(reference.field)?);
     kind.parent().and_then(of).unwrap_or_default()
-}
-
-/// Returns true if the account's `spec.allowedNamespaces` excludes the member's namespace. If the field is unset, all
-/// namespaces are allowed.
-pub fn is_barred(member: &Member) -> Result<bool, Hold> {
-    let account = account(member)?;
-    match allowed(member, account) {
-        Ok(()) => Ok(false),
-        Err(hold) if hold.reason == Reason::AccountNotAllowed => Ok(true),
-        Err(hold) => Err(hold),
-    }
 }
 
 /// Returns the token's ID, or a hold that explains how to provide a usable token.

@@ -15,8 +15,7 @@ use kinds::{Resource, names};
 use serde_json::Value;
 
 use crate::desired::Desired;
-use crate::limits;
-use crate::snapshot::Member;
+use crate::{Member, limits};
 
 /// Separators between the key, the fingerprint and the expiry time in the annotation's value. The value is parsed from
 /// the right, so the key may contain these separators.
@@ -179,12 +178,6 @@ impl fmt::Display for CreateIntent {
         }
         self.until.map_or(Ok(()), |until| write!(f, "{UNTIL}{until}"))
     }
-}
-
-/// Renders a key for use in annotations, messages and maps: `content=192.0.2.1 name=www.example.com type=A`.
-#[must_use]
-pub fn render_key(key: &BTreeMap<&'static str, String>) -> String {
-    key.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
 }
 
 /// Adds a duration to `now` and rounds up to a whole second, which keeps the annotation readable.

@@ -7,8 +7,6 @@ use kinds::table::{Parents, SpecError};
 use kinds::upload::Upload;
 use serde_json::Value;
 
-use crate::create_intent::render_key;
-
 /// The desired state of a Cloudflare object, derived from the resource's spec.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Desired {
@@ -56,4 +54,10 @@ impl Desired {
             has_assumed_content: false,
         })
     }
+}
+
+/// Renders a key for use in annotations, messages and maps: `content=192.0.2.1 name=www.example.com type=A`.
+#[must_use]
+pub fn render_key(key: &BTreeMap<&'static str, String>) -> String {
+    key.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
 }

@@ -15,9 +15,9 @@ use crate::act::{FieldDiff, GENERATED};
 use crate::desired::Desired;
 use crate::followed::{CONTENT, IGNORES_CONTENT};
 use crate::hold::Hold;
-use crate::kept_members;
+use crate::member::SYNCED_HASH;
 use crate::secret_content::VALUE_FIELDS;
-use crate::snapshot::{Member, SYNCED_HASH};
+use crate::{Member, kept_members};
 
 /// Returns the fields whose observed value differs from the desired value. `just_applied` are optional fields that
 /// kflare has set, in addition to those that the status lists.

@@ -12,9 +12,8 @@ use serde_json::Value;
 
 use crate::difference::remove;
 use crate::hold::Hold;
-use crate::inputs;
 use crate::secret_content::{self, SECRET_KEY_REF};
-use crate::snapshot::{Lookup, Member};
+use crate::{Lookup, Member, inputs};
 
 /// The spec field that names the source.
 pub const CONTENT_FROM: &str = "contentFrom";

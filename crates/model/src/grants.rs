@@ -6,9 +6,8 @@ use kinds::table::Reference;
 use kinds::{Reason, Resource};
 use serde_json::Value;
 
-use crate::access;
 use crate::hold::Hold;
-use crate::snapshot::{Lookup, Member};
+use crate::{Lookup, Member, access};
 
 /// One use of an object by a spec.
 struct Use<'m> {
@@ -68,7 +67,7 @@ fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<()
     let (namespace, field) = (&member.object.metadata.namespace, used.reference.grants.unwrap_or_default());
     let is_in = |live: &Value| used.id.is_some_and(|id| live.to_string().contains(id));
     if owner.metadata.namespace == *namespace
-        || access::includes(&owner.spec[field], namespace, &member.namespace)?
+        || crate::namespace_lists::includes(&owner.spec[field], namespace, &member.namespace)?
         || access::is_open_to(member, open_account(member, used, owner), &owner.spec[field], is_in)?
     {
         return Ok(());

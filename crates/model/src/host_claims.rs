@@ -10,14 +10,14 @@ use kinds::names::routing::{CUSTOM_HOSTNAME_KIND, PUBLISHER_KIND, RECORD_KIND, T
 use kinds::{Kind, Reason, Resource, names};
 use serde_json::Value;
 
-use crate::dns::allowed_namespaces::AllowedNamespaces;
+use crate::dns::AllowedNamespaces;
 use crate::dns::namespaces::{
     Extent, HostClaim, HostHolder, HostRefusal, PagesPart, Rank, Target, spoken_for,
 };
 use crate::hold::Hold;
-use crate::policy;
+use crate::member::has_managed;
 use crate::registry::Entry;
-use crate::snapshot::{Lookup, Member, has_managed};
+use crate::{Lookup, Member, policy};
 
 /// Returns `None` for a kind whose objects hold no host.
 fn rank(kind: &Kind) -> Option<Rank> {

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use kinds::Resource;
 
+use crate::Lookup;
 use crate::dns::namespaces::HostHolders;
-use crate::snapshot::Lookup;
 
 /// Knows how routes serve a host.
 pub trait RouteHosts: Debug + Send + Sync {

@@ -8,13 +8,13 @@ use kinds::hooks::domain_name::canonical;
 use kinds::json::as_items;
 use serde_json::Value;
 
-use crate::access::{self, GrantingZone};
-use crate::context::{account_id, account_of};
+use crate::access::{self, GrantingZone, account_of};
 use crate::hold::Hold;
 use crate::host_claims::{self, manages};
 use crate::host_owners::HostZone;
-use crate::policy;
-use crate::snapshot::{Member, has_managed};
+use crate::member::has_managed;
+use crate::parents::account_id;
+use crate::{Member, policy};
 
 /// The Zone's spec field that admits other namespaces.
 const ZONE_GRANTS: &str = "allowedReferences";
@@ -50,7 +50,10 @@ impl HostZone {
     /// Zone on one of them must not open the token of the other.
     fn may_lend_account(&self, member: &Member) -> bool {
         let namespace = &self.resource.metadata.namespace;
-        member.account.found().is_some_and(|account| access::lists(account, namespace, &self.labels))
+        member
+            .account
+            .found()
+            .is_some_and(|account| crate::namespace_lists::lists(account, namespace, &self.labels))
     }
 
     fn contains(&self, host: &str) -> bool {
@@ -135,8 +138,9 @@ pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(),
     let namespace = &member.object.metadata.namespace;
     if has_hosts(live)
         || has_hosts(&member.object.spec)
-        || grants
-            .any(|grant| access::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true))
+        || grants.any(|grant| {
+            crate::namespace_lists::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true)
+        })
     {
         return Ok(());
     }
@@ -150,8 +154,10 @@ pub(crate) fn meant_elsewhere<'m>(member: &'m Member, name: &str) -> Option<&'m 
     let is_usable = |zone: &&HostZone| {
         let mut grants = as_items(&zone.resource.spec[ZONE_GRANTS]).iter();
         access::is_insider(member, zone.account_resource.as_ref()) == Ok(true)
-            || grants
-                .any(|grant| access::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true))
+            || grants.any(|grant| {
+                crate::namespace_lists::includes(&grant["namespaces"], namespace, &member.namespace)
+                    == Ok(true)
+            })
     };
     let has_name = |zone: &&HostZone| {
         zone.resource.metadata.name == name || zone.suffix.strip_prefix('.') == Some(&canonical(name))

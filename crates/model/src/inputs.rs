@@ -8,7 +8,7 @@ use kinds::upload::Inputs;
 use kinds::{Key, Reason};
 
 use crate::hold::Hold;
-use crate::snapshot::{Lookup, Member};
+use crate::{Lookup, Member};
 
 /// Returns the data that the member's spec uses for these inputs, or a hold that names the first object or key
 /// that is missing or not allowed.

@@ -14,10 +14,10 @@ use crate::difference::{is_set, set_names};
 use crate::hold::Hold;
 use crate::progress::Memory;
 use crate::request::{full_key, reading_context};
-use crate::snapshot::{Member, Observed, Snapshot};
+use crate::snapshot::Snapshot;
 use crate::step::ApplyTask;
 use crate::unit::MemberId;
-use crate::{context, limits};
+use crate::{Member, Observed, context, limits};
 
 /// Returns a hold if a read that started at `began` may be missing a recent write to the member's object. The write may
 /// have come from this process or the previous one.

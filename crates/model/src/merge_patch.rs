@@ -9,9 +9,9 @@ use kinds::upload::{APPLIED_ENTRIES, APPLIED_REFERENCES};
 use kinds::{Kind, Reason, Resource};
 use serde_json::{Map, Value, json};
 
+use crate::Member;
 use crate::act::FieldDiff;
 use crate::hold::Hold;
-use crate::snapshot::Member;
 
 fn recorded<'r>(resource: &'r Resource, field: &str) -> impl Iterator<Item = &'r str> + use<'r> {
     as_items(&resource.status[field]).iter().filter_map(Value::as_str)

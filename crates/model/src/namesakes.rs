@@ -4,9 +4,10 @@
 use kinds::table::Reference;
 use kinds::{Reason, Resource};
 
+use crate::access::is_barred;
 use crate::claims::{Claim, Labelled, holder};
-use crate::context::{account_id, is_barred};
-use crate::snapshot::has_managed;
+use crate::member::has_managed;
+use crate::parents::account_id;
 use crate::{Hold, Member, policy};
 
 /// Returns the reference and the name of the object that the member uses. A referenced resource does not prove that the

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::json::text;
 use serde_json::Value;
 
+use crate::Observed;
 use crate::hold::Hold;
-use crate::snapshot::Observed;
 use crate::unit::MemberId;
 
 /// The state that the members of a [`UnitKey::Phase`](crate::UnitKey::Phase) share within one reconcile.

@@ -5,10 +5,10 @@ use kinds::table::Lifecycle;
 use kinds::{Kind, Reason, Resource, names};
 
 use crate::hold::Hold;
-use crate::limits;
 use crate::protective::{self, Attempt, Protection};
-use crate::snapshot::{Member, Snapshot};
+use crate::snapshot::Snapshot;
 use crate::unit::MemberId;
+use crate::{Member, limits};
 
 /// JSON pointer to the status field that records the ID of an adopted object.
 pub const ADOPTED_ID: &str = "/adoptedID";

@@ -4,76 +4,15 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-use kinds::json::{as_items, as_text, items};
+use kinds::json::items;
 use kinds::table::hooks::Reach;
 use kinds::{Reason, Resource};
 use serde_json::Value;
 
-use crate::access;
-use crate::context::{account_of, found_parents};
+use crate::access::account_of;
 use crate::hold::Hold;
-use crate::snapshot::{Lookup, Member};
-
-fn reach(member: &Member) -> Option<Reach> {
-    Some(member.kind.hooks.tenancy.reach?(&member.object.spec, &found_parents(member)))
-}
-
-/// Whether a network contains another, or a hostname is another or above it.
-fn covers(outer: &str, inner: &str) -> bool {
-    match (outer.parse::<IpNet>(), inner.parse::<IpNet>()) {
-        (Ok(outer), Ok(inner)) => outer.contains(&inner),
-        (Err(_), Err(_)) => {
-            inner.strip_suffix(outer).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
-        }
-        _ => false,
-    }
-}
-
-fn grants<'a>(member: &Member, account: &'a Resource) -> &'a [Value] {
-    as_items(&account.spec[member.kind.restricted_to.unwrap_or_default()])
-}
-
-/// Returns the grants that decide about an address, each with its network or hostname. They are the narrowest that
-/// contain it, so that the owner of a large network cannot enter a part that was given to someone else.
-fn deciding<'a>(grants: &'a [Value], reach: &Reach) -> Vec<(&'a str, &'a Value)> {
-    let grants =
-        grants.iter().filter(|grant| grant["virtualNetwork"].as_str() == reach.virtual_network.as_deref());
-    let Some(address) = &reach.address else { return grants.map(|grant| ("", grant)).collect() };
-    let ranges = grants.flat_map(|grant| {
-        items(grant, "networks")
-            .iter()
-            .chain(items(grant, "hostnames"))
-            .map(move |range| (as_text(range), grant))
-    });
-    let all = Vec::from_iter(ranges.filter(|(range, _)| covers(range, address)));
-    all.iter().copied().filter(|(range, _)| all.iter().all(|(other, _)| covers(other, range))).collect()
-}
-
-/// Fails unless the member's namespace may make reachable what its spec names.
-pub(super) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), Hold> {
-    let grants = grants(member, account);
-    let Some(reach) = reach(member).filter(|_| access::has_tenants(account) || !grants.is_empty()) else {
-        return Ok(());
-    };
-    let namespace = &member.object.metadata.namespace;
-    for (_, grant) in deciding(grants, &reach) {
-        if access::includes(&grant["namespaces"], namespace, &member.namespace)? {
-            return Ok(());
-        }
-    }
-    let within = reach.virtual_network.map(|name| format!("the virtual network {name:?}"));
-    let message = format!(
-        "CloudflareAccount {} does not grant namespace {namespace:?} {}; ask its administrator to add both to spec.{}, where the \
-         narrowest grant decides",
-        account.key(),
-        Vec::from_iter(reach.address.into_iter().chain(within)).join(" in "),
-        member.kind.restricted_to.unwrap_or_default()
-    );
-    Err(Hold::new(Reason::AccountNotAllowed, message))
-}
-
-/// The account's field with the grants of networks.
-const GRANTS: &str = "networkGrants";
+use crate::network_grants::{GRANTS, covers, deciding, grants, reach};
+use crate::{Lookup, Member};
 
 /// Fails unless a namespace may have Cloudflare's proxy send public requests to a private address. In an account with
 /// Private Origins, they take the routes of the default virtual network.
@@ -83,12 +22,12 @@ pub fn ensure_origin_granted(
     address: &str,
 ) -> Result<(), Hold> {
     let grants = items(&account.spec, GRANTS);
-    let is_restricted = access::has_tenants(account) || !grants.is_empty();
+    let is_restricted = crate::namespace_lists::has_tenants(account) || !grants.is_empty();
     let Some(network) = address.parse::<IpAddr>().ok().filter(|_| is_restricted).map(IpNet::from) else {
         return Ok(());
     };
     for (_, grant) in deciding(grants, &Reach { virtual_network: None, address: Some(network.to_string()) }) {
-        if access::includes(&grant["namespaces"], namespace, labels)? {
+        if crate::namespace_lists::includes(&grant["namespaces"], namespace, labels)? {
             return Ok(());
         }
     }
@@ -115,7 +54,9 @@ pub fn is_target_granted(
         .parse::<IpAddr>()
         .map_or_else(|_| target.to_owned(), |address| IpNet::from(address).to_string());
     let deciding = deciding(grants, &Reach { virtual_network: None, address: Some(address) });
-    deciding.iter().any(|(_, grant)| access::includes(&grant["namespaces"], namespace, labels) == Ok(true))
+    deciding.iter().any(|(_, grant)| {
+        crate::namespace_lists::includes(&grant["namespaces"], namespace, labels) == Ok(true)
+    })
 }
 
 /// Fails if the change from `live`, which is null for a create, to the normalized `wanted` makes a private address public
@@ -128,27 +69,6 @@ pub fn ensure_may_publish(member: &Member, wanted: &Value, live: &Value) -> Resu
         }
         _ => Ok(()),
     }
-}
-
-/// Fails unless the member's namespace may have kflare run cloudflared, whose Pods can reach every Service.
-pub(super) fn ensure_cloudflared_granted(member: &Member, account: &Resource) -> Result<(), Hold> {
-    if !access::has_tenants(account) {
-        return Ok(());
-    }
-    let namespace = &member.object.metadata.namespace;
-    for grant in items(&account.spec, GRANTS) {
-        if grant["cloudflared"] == true
-            && access::includes(&grant["namespaces"], namespace, &member.namespace)?
-        {
-            return Ok(());
-        }
-    }
-    let message = format!(
-        "CloudflareAccount {} does not let namespace {namespace:?} set spec.cloudflared.managed; remove the field, or ask \
-         the account's administrator to add an entry with this namespace and `cloudflared: true` to spec.networkGrants",
-        account.key()
-    );
-    Err(Hold::new(Reason::AccountNotAllowed, message))
 }
 
 /// Whether [`Member::neighbours`] must be filled in.

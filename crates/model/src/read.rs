@@ -7,8 +7,8 @@ use cf_api::request::Request;
 use kinds::table::Paging;
 use serde_json::Value;
 
+use crate::ReadFault;
 use crate::act::CredId;
-use crate::snapshot::ReadFault;
 use crate::unit::MemberId;
 
 /// A read request to Cloudflare and the members that need its result.

@@ -7,11 +7,10 @@ use kinds::{Kind, Reason};
 use serde_json::Value;
 
 use crate::context::{self, Context, Teardown};
-use crate::create_intent::render_key;
+use crate::desired::render_key;
 use crate::hold::Hold;
 use crate::placeholder::is_placeholder_id;
-use crate::secret_content;
-use crate::snapshot::Member;
+use crate::{Member, secret_content};
 
 /// Returns true if `text` can be a Cloudflare ID: a dry-run placeholder, or letters, digits, `-` and `_` with at least
 /// one digit. A plain word could address another route (`/dns_records/export`), and dots could change the path.

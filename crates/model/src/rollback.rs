@@ -13,8 +13,8 @@ use kinds::{Reason, Resource, names};
 use serde_json::Value;
 
 use crate::hold::Hold;
-use crate::policy;
-use crate::snapshot::{Member, SYNCED_HASH};
+use crate::member::SYNCED_HASH;
+use crate::{Member, policy};
 
 /// Parameters of 32-bit FNV-1a. The hash is stored, so it must be the same in every version.
 const OFFSET: u32 = 0x811c_9dc5;

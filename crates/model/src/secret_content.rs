@@ -14,8 +14,9 @@ use kinds::upload::Data;
 use kinds::{Kind, names};
 use serde_json::Value;
 
+use crate::Member;
 use crate::act::{Act, FieldDiff, HIDDEN, Request, Write};
-use crate::snapshot::{Member, Snapshot};
+use crate::snapshot::Snapshot;
 
 /// The field of `contentFrom` that names a Secret.
 pub(super) const SECRET_KEY_REF: &str = "secretKeyRef";

@@ -17,8 +17,7 @@ use crate::difference::has_been_in_sync;
 use crate::finding::{Remark, has_remark};
 use crate::hold::Hold;
 use crate::limits::PEER_SILENT_AFTER;
-use crate::snapshot::Member;
-use crate::{inputs, policy};
+use crate::{Member, inputs, policy};
 
 /// The status field with the hash of each secret that Cloudflare has, by its place in the body.
 pub(super) const APPLIED: &str = "appliedSecrets";

@@ -24,8 +24,9 @@ pub fn parse(text: &str) -> Result<Value, String> {
         c == ',' && !is_in_list
     };
     let checked = |text: &str| {
-        let is_valid =
-            |expression: &Value| crate::access::is_valid(&json!({ "matchExpressions": [expression] }));
+        let is_valid = |expression: &Value| {
+            crate::namespace_lists::is_valid(&json!({ "matchExpressions": [expression] }))
+        };
         requirement(text.trim()).filter(is_valid).ok_or_else(|| {
             format!("{text:?} is not a label requirement; write one such as team=a, team!=a, team in (a,b), team or !team")
         })
@@ -55,7 +56,7 @@ fn requirement(text: &str) -> Option<Value> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::access::selects;
+    use crate::namespace_lists::selects;
 
     #[test]
     fn selectors_match_as_in_kubectl() {

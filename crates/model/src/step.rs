@@ -4,11 +4,12 @@
 use cf_api::request::Request as Call;
 use jiff::Timestamp;
 
+use crate::Member;
 use crate::act::{CredId, FieldDiff, Patch, Proof, Write};
 use crate::context::Context;
 use crate::desired::Desired;
 use crate::hold::Hold;
-use crate::snapshot::{Member, Snapshot};
+use crate::snapshot::Snapshot;
 use crate::unit::MemberId;
 
 /// The next action for one member.

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::hold::Hold;
 use crate::limits::POLL_INTERVAL_MIN;
 use crate::message::hidden_without_permission;
-use crate::snapshot::{Member, Observed};
+use crate::{Member, Observed};
 
 const NAME: &str = "tunnelName";
 

@@ -19,7 +19,7 @@ use crate::context::Context;
 use crate::desired::Desired;
 use crate::difference::is_set;
 use crate::hold::Hold;
-use crate::snapshot::{Lookup, Member, Observed};
+use crate::{Lookup, Member, Observed};
 
 /// What was sent for a reference. It is stored as `Kind/namespace/name=ID`, followed by ` in POLICY` if it has one.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinds::{Key, Kind, names};
-use model::settings::Settings;
-use routing::types::config::RoutingConfig;
+use model::Settings;
+use routing::types::RoutingConfig;
 
 use crate::cache::scope::Scope;
 use crate::clock::Clock;

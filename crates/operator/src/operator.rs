@@ -10,7 +10,7 @@ use std::time::Duration;
 use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
 use routing::index::Index;
-use routing::types::watched::{Role, Watched};
+use routing::types::{Role, Watched};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 use tokio::task::JoinSet;

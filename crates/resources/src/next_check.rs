@@ -4,8 +4,7 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::retry::Retry;
 use kinds::{Reason, Resource};
-use model::next_check::NextCheck;
-use model::{CreateIntent, Hold, Member, limits, next_poll_delay, policy};
+use model::{CreateIntent, Hold, Member, NextCheck, limits, next_poll_delay, policy};
 
 use crate::decide::account;
 use crate::ownership::{claim, freeze};

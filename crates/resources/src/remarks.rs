@@ -6,7 +6,7 @@ use kinds::{Reason, names};
 use model::dns::{Served, Standby};
 use model::finding::{Remark, has_remark};
 use model::{
-    Event, FieldDiff, Hold, Member, Snapshot, context, followed, host_claims, policy, private_network,
+    Event, FieldDiff, Hold, Member, Snapshot, followed, host_claims, parents, policy, private_network,
 };
 use serde_json::Value;
 
@@ -19,7 +19,7 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
     let spec = followed::spec(member).unwrap_or(Cow::Borrowed(&member.object.spec));
     // kflare would revert the edit that the hook advises, and the routes have a Warning with the fix.
     let is_empty_login = names::is_login(&member.object) && kinds::json::items(&spec, "policies").is_empty();
-    let of_kind = || (member.kind.hooks.messages.remark)(&spec, live, &context::found_parents(member));
+    let of_kind = || (member.kind.hooks.messages.remark)(&spec, live, &parents::found_parents(member));
     let remark = if is_empty_login { None } else { of_kind() };
     let remark = remark
         .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
@@ -86,7 +86,7 @@ pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
 /// Returns what a person must do before the member's object works.
 pub(crate) fn waits_for(member: &Member) -> Option<String> {
     let document = member.kind.parent_read.and_then(|read| member.detail(read.path).seen());
-    let parents = context::found_parents(member);
+    let parents = parents::found_parents(member);
     (member.kind.hooks.messages.waits_for)(member.live.seen()?, document.unwrap_or(&Value::Null), &parents)
 }
 

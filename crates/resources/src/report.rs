@@ -12,11 +12,10 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, Resource, names};
 use model::conditions::{finding_condition, set_condition, set_conditions, transition_time};
 use model::finding::{self, Remark};
-use model::next_check::NextCheck;
-use model::snapshot::SYNCED_HASH;
+use model::member::SYNCED_HASH;
 use model::{
-    Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, followed, gitops,
-    lag, limits, policy, secret_content, shortened,
+    Deletion, End, Event, Hold, Member, MemberId, MemberStep, NextCheck, Observed, Snapshot, Step, followed,
+    gitops, lag, limits, policy, secret_content, shortened,
 };
 use serde_json::{Value, json};
 

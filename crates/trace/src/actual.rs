@@ -2,8 +2,8 @@
 
 use crate::dns;
 use crate::facts::Facts;
+use crate::link::Repair;
 use crate::live::{self, AccessSettings, Live};
-use crate::result::Repair;
 use crate::way::Way;
 
 /// What was just read from Cloudflare about the host.

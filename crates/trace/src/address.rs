@@ -104,7 +104,7 @@ mod tests {
     use model::MemberId;
 
     use super::*;
-    use crate::result::Health;
+    use crate::state::Health;
 
     fn application(name: &str) -> Application {
         Application {

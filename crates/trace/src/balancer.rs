@@ -4,7 +4,8 @@ use kinds::Reason;
 use model::finding::Step;
 
 use crate::facts::{Balancer, Facts, Pool};
-use crate::result::{Health, Link, State};
+use crate::link::Link;
+use crate::state::{Health, State};
 use crate::way::{Instead, Through, Way};
 
 fn link(balancer: &Balancer, health: Health) -> Link {

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use kinds::Reason;
 use model::MemberId;
 
-use crate::result::{Affected, Link};
+use crate::link::Link;
+use crate::result::Affected;
 
 /// The order of an object's causes. The first one that it has is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -92,7 +93,7 @@ mod tests {
     use model::finding::Step;
 
     use super::*;
-    use crate::result::Health;
+    use crate::state::Health;
 
     #[test]
     fn an_object_is_reported_with_the_cause_that_says_most() {

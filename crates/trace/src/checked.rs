@@ -12,8 +12,9 @@ use model::limits::{HOST_CHECK_BYTES_MAX, HOST_CHECK_INTERVALS};
 use model::{Event, MemberId};
 use serde::{Deserialize, Serialize};
 
-use crate::result::{Health, Link, State, link_at};
+use crate::link::{Link, link_at};
 use crate::site::SeenSite;
+use crate::state::{Health, State};
 
 /// What a check could not read in Cloudflare or in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,8 +11,9 @@ use crate::access::Access;
 use crate::causes::is_shared;
 use crate::facts::Facts;
 use crate::follow::Follower;
+use crate::link::{Found, Link, Repair};
 use crate::live::Live;
-use crate::result::{Found, Host, Link, Repair, Trace};
+use crate::result::{Host, Trace};
 
 /// A way in which Cloudflare does not serve a host as the cluster says.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -7,7 +7,7 @@ use kinds::{Key, Resource};
 use model::MemberId;
 
 use crate::health::{reason_of, worded};
-use crate::result::Health;
+use crate::state::Health;
 
 /// What a trace needs of a CustomHostname.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,8 @@ use model::finding::Step;
 use crate::custom_hostname::Customer;
 use crate::dns;
 use crate::facts::Facts;
-use crate::result::{Health, Link, State};
+use crate::link::Link;
+use crate::state::{Health, State};
 use crate::way::{Reported, Through, Way};
 
 impl Facts {

@@ -10,7 +10,8 @@ use crate::address::{LoginAt, login_at};
 use crate::end::{End, MatchedRule};
 use crate::facts::Facts;
 use crate::follow::{Follower, follow};
-use crate::result::{Link, Trace};
+use crate::link::Link;
+use crate::result::Trace;
 use crate::tunnel::tunnel_link;
 
 /// What takes a request.

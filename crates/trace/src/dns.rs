@@ -14,7 +14,8 @@ use routing::source::SOURCES;
 use crate::aliases::Endless;
 use crate::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domain};
 use crate::health::Standing;
-use crate::result::{Health, Link, State};
+use crate::link::Link;
+use crate::state::{Health, State};
 use crate::way::{Instead, Reported, Through, Way};
 use crate::{balancer, site_addresses, zone};
 

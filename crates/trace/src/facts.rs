@@ -16,11 +16,12 @@ use crate::checked::{ACTIVE, Findings, PAUSED};
 use crate::custom_hostname::Customer;
 use crate::gate::Gate;
 use crate::health::{Standby, Standing};
+use crate::link::Link;
 use crate::policies::{Admission, Directory};
-use crate::result::{Health, Link, State};
 use crate::rule::{Rule, Unserved};
 use crate::services::Backends;
 use crate::site::{Site, SiteId};
+use crate::state::{Health, State};
 use crate::warnings::{Warning, Warnings};
 
 /// The kind of cloudflared's workload.

@@ -7,7 +7,7 @@ use model::finding::{self, Remark};
 use model::policy::{BEFORE_RESUMING, is_paused};
 use serde_json::Value;
 
-use crate::result::{Health, State};
+use crate::state::{Health, State};
 
 pub(super) const NOT_RECONCILED: &str = "not reconciled yet; if that lasts, run `kflare check`";
 

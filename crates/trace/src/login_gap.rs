@@ -5,8 +5,10 @@ use kinds::names::routing::{APPLICATION_KIND, WORKERS_DEV};
 use model::finding::{Entry, Step};
 
 use crate::facts::Facts;
-use crate::result::{Access, Link, LoginGap, Repair, State, Trace, link_at};
+use crate::link::{Link, Repair, link_at};
+use crate::result::{Access, LoginGap, Trace};
 use crate::site::{OpenAddress, PREVIEWS_ENABLED, Product, R2_DEV, Site, SiteId};
+use crate::state::State;
 use crate::tracer::{Followed, Tracer};
 
 /// Returns the sites that answer a request.

@@ -8,9 +8,11 @@ use model::finding::{Entry, Step};
 
 use crate::end::End;
 use crate::facts::{Facts, PrivateRoute};
+use crate::link::Link;
 use crate::people::People;
-use crate::result::{Access, Health, Link, Outcome, Trace};
+use crate::result::{Access, Outcome, Trace};
 use crate::services::Backend;
+use crate::state::Health;
 use crate::tunnel::{backend_link, connector_link, tunnel_link};
 
 impl PrivateRoute {

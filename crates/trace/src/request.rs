@@ -7,8 +7,8 @@ use model::path::{Path, PathKind, matches_all};
 use routing::index::TunnelSource;
 
 use crate::facts::Facts;
+use crate::link::Link;
 use crate::matcher::Matcher;
-use crate::result::Link;
 use crate::rule::Rule;
 use crate::services::Backend;
 

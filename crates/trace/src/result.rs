@@ -1,166 +1,17 @@
 //! Defines the result of a trace. Its serialized form is part of the output of `kflare status -o json`.
 
-use std::fmt::Display;
-
 use kinds::Reason;
 use kinds::hooks::custom_hostname::CustomerRecord;
 use model::MemberId;
-use model::finding::{Entry, Finding, Impact, Scope, Step};
+use model::finding::{Entry, Step};
 use serde::Serialize;
 
 pub use crate::access::Access;
 use crate::end::End;
+use crate::link::Link;
 use crate::people::People;
 use crate::site::SiteId;
-
-/// The mark of a link or a host, in ascending order of severity.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub enum State {
-    /// The cluster has no information, as about a server outside it.
-    Unchecked,
-    /// It works.
-    Ok,
-    /// It works, but changes wait or there is advice.
-    Warning,
-    /// A read failed.
-    Unknown,
-    /// Visitors get an error, or a resource has failed.
-    Broken,
-}
-
-impl State {
-    /// Adds the cause and its fix.
-    pub fn because(self, message: impl Display) -> Health {
-        Health { state: self, message: message.to_string(), outage: None }
-    }
-}
-
-/// A state, with its cause and fix.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Health {
-    /// The mark.
-    pub state: State,
-    /// The cause and its fix, for people.
-    pub message: String,
-    /// The reason, if visitors get an error. An application that was never created is broken, but stops no visitor.
-    #[serde(skip)]
-    pub(super) outage: Option<Reason>,
-}
-
-impl Health {
-    /// It works, and there is nothing to say.
-    pub const OK: Self = Self { state: State::Ok, message: String::new(), outage: None };
-
-    pub(super) const UNCHECKED: Self = Self { state: State::Unchecked, message: String::new(), outage: None };
-
-    /// Visitors get an error.
-    pub(super) fn down(reason: Reason, message: impl Display) -> Self {
-        Self { outage: Some(reason), ..State::Broken.because(message) }
-    }
-
-    /// Returns the first of the most severe.
-    #[must_use]
-    pub fn or_worse(self, others: impl IntoIterator<Item = Self>) -> Self {
-        let severity = |health: &Self| (health.state, health.outage.is_some());
-        others
-            .into_iter()
-            .fold(self, |worst, next| if severity(&next) > severity(&worst) { next } else { worst })
-    }
-
-    /// Turns a failure that reaches no visitor into a warning, after `prefix`.
-    #[must_use]
-    pub fn at_most_warning(self, prefix: &str) -> Self {
-        if self.state == State::Broken {
-            State::Warning.because(format!("{prefix}{}", self.message))
-        } else {
-            self
-        }
-    }
-}
-
-/// One step on the way of a request.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Link {
-    /// Which step it is.
-    pub step: Step,
-    /// The object, such as a zone or a Service.
-    pub name: String,
-    /// Whether it works.
-    #[serde(flatten)]
-    pub health: Health,
-    /// The object that asks for the host through this link, if the link is its own.
-    #[serde(skip)]
-    pub(super) object: Option<MemberId>,
-    /// The name in Cloudflare of the tunnel that it belongs to.
-    #[serde(skip)]
-    pub(super) tunnel: Option<String>,
-    /// Set if only Cloudflare's own state shows its problem.
-    #[serde(skip)]
-    pub(super) found: Option<Box<Found>>,
-}
-
-/// A problem that only Cloudflare's own state shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Found {
-    pub(super) finding: Finding,
-    /// The difference.
-    pub(super) message: String,
-    pub(super) repair: Repair,
-}
-
-/// The object whose reconcile undoes a change in Cloudflare.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Repair {
-    None,
-    /// The one that asks for the link.
-    Own,
-    Other(MemberId),
-}
-
-impl Link {
-    pub(super) fn new(step: Step, name: impl Display, health: Health) -> Self {
-        Self { step, name: name.to_string(), health, object: None, tunnel: None, found: None }
-    }
-
-    /// The link of an object that asks for the host.
-    pub(super) fn of(step: Step, object: &MemberId, health: Health) -> Self {
-        Self { object: Some(object.clone()), ..Self::new(step, object, health) }
-    }
-
-    /// Adds a change that was made in Cloudflare, and that a reconcile undoes.
-    pub(super) fn add_change(&mut self, reason: Reason, health: Health) {
-        self.add_found(reason, health, Repair::Own);
-    }
-
-    /// Adds another problem that only Cloudflare's own state shows.
-    pub(super) fn add_fault(&mut self, reason: Reason, health: Health) {
-        self.add_found(reason, health, Repair::None);
-    }
-
-    /// Adds either.
-    pub(super) fn add_found(&mut self, reason: Reason, health: Health, repair: Repair) {
-        let impact = if health.outage.is_some() { Impact::Error } else { Impact::Waits };
-        let finding = Finding { step: self.step, impact, ..Finding::new(reason, Scope::All) };
-        self.found = Some(Box::new(Found { finding, message: health.message.clone(), repair }));
-        self.health = health.or_worse([self.health.clone()]);
-    }
-
-    /// Returns its message after its name.
-    pub(super) fn cause(&self) -> String {
-        format!("{:?} ({}): {}", self.step, self.name, self.health.message)
-    }
-}
-
-/// Returns the first link of a step. If there is none, it adds one for what only Cloudflare has there.
-pub(super) fn link_at(links: &mut Vec<Link>, step: Step) -> &mut Link {
-    let position = links.iter().position(|link| link.step == step).unwrap_or_else(|| {
-        let position = links.iter().position(|link| link.step > step).unwrap_or(links.len());
-        links.insert(position, Link::new(step, "in Cloudflare", Health::UNCHECKED));
-        position
-    });
-    &mut links[position]
-}
+use crate::state::State;
 
 /// What a visitor who may enter gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -5,8 +5,9 @@ use model::MemberId;
 use routing::index::TunnelSource;
 use routing::source::DeclaredPath;
 
-use crate::result::{Health, Link};
+use crate::link::Link;
 use crate::services::Backend;
+use crate::state::Health;
 
 /// A rule of a tunnel.
 #[derive(Debug)]

@@ -10,7 +10,7 @@ use routing::index::{Index, TunnelSource};
 use routing::source::Port;
 use routing::types::{NOT_FOUND, SERVICE, WatchScope};
 
-use crate::result::Health;
+use crate::state::Health;
 
 /// The domains that private networks use, although they are not public top-level domains.
 const PRIVATE_DOMAINS: [&str; 7] = ["corp", "home", "internal", "lan", "local", "localdomain", "test"];

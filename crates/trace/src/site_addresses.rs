@@ -7,8 +7,9 @@ use kinds::hooks::domain_name::matches_pattern;
 use model::finding::Step;
 
 use crate::facts::{ANY, Facts};
-use crate::result::{Health, Link, State};
+use crate::link::Link;
 use crate::site::{OpenAddress, Product, SeenSite, Site, SiteId, subdomain_in};
+use crate::state::{Health, State};
 use crate::way::Way;
 
 /// When the addresses were read from Cloudflare.

@@ -14,6 +14,7 @@ use crate::address::{self, Address};
 use crate::checked::CheckFinding;
 use crate::end::End;
 use crate::facts::{Facts, WorkerRoute, is_foreign};
+use crate::link::Link;
 use crate::live::login::InCloudflare;
 use crate::live::tunnel::{Arrival, LiveRules, Served};
 use crate::live::{self, Live};
@@ -21,8 +22,9 @@ use crate::login::{self, Context, Login};
 use crate::passage::{Branch, Passage};
 use crate::people::People;
 use crate::request::{DeclaredRules, Request};
-use crate::result::{Access, Health, Link, Outcome, State, Trace};
+use crate::result::{Access, Outcome, Trace};
 use crate::rule::{Doubt, Rule};
+use crate::state::{Health, State};
 use crate::way::{Through, Way};
 use crate::{tunnel, worker};
 

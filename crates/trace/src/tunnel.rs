@@ -10,9 +10,10 @@ use routing::index::TunnelSource;
 use routing::types::SERVICE;
 
 use crate::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Tunnel};
-use crate::result::{Health, Link, State};
+use crate::link::Link;
 use crate::rule::{Closed, Rule};
 use crate::services::{Backend, Service, Slice};
+use crate::state::{Health, State};
 
 /// Returns the link of a tunnel.
 #[must_use]

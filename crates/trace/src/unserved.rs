@@ -11,9 +11,11 @@ use model::path::{Path, PathKind};
 use routing::source::DeclaredPath;
 
 use crate::facts::HostFacts;
-use crate::result::{Link, State, Trace};
+use crate::link::Link;
+use crate::result::Trace;
 use crate::rule::{Asks, Rule, Unserved};
 use crate::services::{Backend, Backends};
+use crate::state::State;
 use crate::tracer::{Taker, Tracer};
 
 /// The paths without a rule that are followed for one host. Each may be tried against every regular expression of the host, and

@@ -10,7 +10,9 @@ use model::finding::{Entry, Step};
 
 use crate::causes::{CauseOrder, Causes};
 use crate::facts::Facts;
-use crate::result::{Health, Trace, link_at};
+use crate::link::link_at;
+use crate::result::Trace;
+use crate::state::Health;
 use crate::warnings::Warning;
 
 /// What the operator could not write for the routes of one host.

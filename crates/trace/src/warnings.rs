@@ -6,7 +6,7 @@ use kinds::Reason;
 use model::finding::{Finding, Impact, Scope};
 
 use crate::health::STILL_SERVED;
-use crate::result::{Health, State};
+use crate::state::{Health, State};
 
 /// A Warning about a route, or the state of a standby.
 #[derive(Clone, Debug)]

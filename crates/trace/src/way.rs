@@ -6,7 +6,8 @@ use model::finding::{Step, is_unwritten};
 use routing::index::TunnelSource;
 
 use crate::facts::{Facts, HostFacts};
-use crate::result::{Health, Link, State};
+use crate::link::Link;
+use crate::state::{Health, State};
 use crate::warnings::Warning;
 
 /// Where the requests for a host go.

@@ -4,8 +4,8 @@ use kinds::names::routing::WORKER_ROUTE_KIND;
 use model::finding::Step;
 
 use crate::facts::{Facts, WorkerRoute};
+use crate::link::Link;
 use crate::request::Request;
-use crate::result::Link;
 use crate::way::Way;
 
 /// The Worker routes of a host, most specific last.

@@ -8,8 +8,9 @@ use model::resources::zone_kind;
 
 use crate::facts::{Facts, HostFacts, Zone, ZoneState};
 use crate::health::own_health;
+use crate::link::Link;
 use crate::resource;
-use crate::result::{Health, Link, State};
+use crate::state::{Health, State};
 use crate::way::{Reported, Way};
 
 /// Returns the state of a Zone itself. It is Ready while Cloudflare waits for its name servers, and while it is paused there.

@@ -8,7 +8,7 @@ use http::{Method, Request, header};
 use http_body_util::Full;
 use kinds::table::{Hooks, Parents};
 use kinds::{Kind, Resource, kind};
-use model::desired::Desired;
+use model::Desired;
 use model::difference::differences;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::{Cloudflare, Plan, Switches, Token};

@@ -6,13 +6,12 @@ use std::collections::BTreeMap;
 use cli::commands::sandbox::objects_of;
 use kinds::names::gateway::CONTROLLER;
 use kinds::{Resource, names};
-use model::version::Source;
+use model::Source;
 use routing::index::{Index, TunnelSource};
 use routing::source::gateway::objects::{HTTP_ROUTE, REFERENCE_GRANT};
-use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 use routing::types::domain_filter::DomainFilter;
 use routing::types::sources::SourceSettings;
-use routing::types::watched::Watched;
+use routing::types::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig, Watched};
 use serde_json::{Value, json};
 
 use crate::ingress::{CLUSTER_DOMAIN, check_literal_paths, valid_rules};

@@ -9,9 +9,9 @@ use model::path::PathKind;
 use model::{Lookup, protective};
 use routing::source::ingress::expose;
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rules::{Rule, assemble};
-use routing::types::backend::Services;
-use routing::types::exposure::{Exposed, ExposureContext};
+use routing::tunnel::rule::Rule;
+use routing::tunnel::rules::assemble;
+use routing::types::{Exposed, ExposureContext, Services};
 use serde_json::{Value, json};
 
 const NAMESPACE: &str = "apps";

@@ -8,7 +8,7 @@ use kinds::Resource;
 use kinds::hooks::external_dns::HERITAGE;
 use kinds::json::{items, text};
 use model::registry::is_reserved;
-use routing::publisher::{RecordSet, Sources, sources, sources_of, validate};
+use routing::publisher::{RecordSet, Sources, source_kinds, sources_of, validate};
 use serde_json::Value;
 
 pub(crate) fn run(input: &[u8]) {
@@ -17,7 +17,7 @@ pub(crate) fn run(input: &[u8]) {
     let mut all = Sources::default();
     for object in items(&input, "objects") {
         if let (Some(of), Ok(object)) =
-            (sources::kind(text(object, "kind")), serde_json::from_value::<Resource>(object.clone()))
+            (source_kinds::kind(text(object, "kind")), serde_json::from_value::<Resource>(object.clone()))
         {
             all.take(of.kind, &object.key(), Some(object));
         }

@@ -9,10 +9,9 @@ use cli::commands::sandbox::edge_host;
 use cli::output::terminal::{escaped, harmless};
 use kinds::hooks::domain_name;
 use kinds::{Resource, duration, names};
-use model::create_intent::CreateIntent;
 use model::dns::owner_record;
 use model::registry::Registry;
-use model::{access, selector};
+use model::{CreateIntent, namespace_lists, selector};
 use routing::connector::{Customization, quantity};
 use routing::publisher::public_address;
 use routing::types::comment::{Template, Variables};
@@ -60,7 +59,7 @@ fn check_flags(text: &str) {
         assert_eq!(duration::nanoseconds(&format!("{nanoseconds}ns")), Ok(nanoseconds));
     }
     if let Ok(selector) = selector::parse(text) {
-        assert!(access::is_valid(&selector), "{selector}");
+        assert!(namespace_lists::is_valid(&selector), "{selector}");
     }
     if let Ok(Some(template)) = Template::read(text) {
         let variables = Variables { tunnel_name: "main", tunnel_id: "1", hostname: HOST };

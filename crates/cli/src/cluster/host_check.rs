@@ -9,7 +9,7 @@ use kinds::{Key, Reason, names};
 use kube::ResourceExt;
 use model::MemberId;
 use model::finding::Finding;
-use routing::publisher::sources;
+use routing::publisher::source_kinds;
 use routing::types::Watched;
 use trace::{Checked, HostCheck};
 
@@ -41,7 +41,7 @@ pub(super) fn findings(events: Vec<Event>) -> Vec<(MemberId, model::Event)> {
     let read = |event: Event| {
         let (regarding, finding) = (event.regarding.as_ref()?, finding(&event)?);
         let (kind, namespace) = (regarding.kind.as_deref()?, regarding.namespace.as_deref()?);
-        let watched = Watched::of(kind).or_else(|| sources::kind(kind)).map(|of| of.kind);
+        let watched = Watched::of(kind).or_else(|| source_kinds::kind(kind)).map(|of| of.kind);
         let kind = kinds::kind(kind).map(|kind| kind.name).or(watched)?;
         let object = MemberId { kind, key: Key::new(namespace, regarding.name.as_deref()?) };
         // Anyone who may create Events in another namespace could have written it.

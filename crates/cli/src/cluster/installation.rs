@@ -17,7 +17,7 @@ use model::message::listed;
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
 use operator::credentials::caller::CallerToken;
-use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+use routing::types::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
 use super::ClusterError;
 pub(crate) use super::deployment::Secrets;

@@ -9,7 +9,7 @@ use kube::core::ObjectList;
 use operator::cache::object::{Object, watched_resource};
 use operator::cache::scope;
 use operator::watch::missing_crd::is_absent_from_discovery;
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use serde::de::DeserializeOwned;
 
 use super::preflight::REQUEST_TIMEOUT;

@@ -25,7 +25,6 @@ use http::header::{HeaderValue, USER_AGENT};
 use hyper_util::client::proxy::matcher::Matcher;
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
-pub(crate) use trace::{DEPLOYMENT, EVENT, is_in_sync};
 
 pub(crate) use self::crds::OutdatedCrd;
 use self::error::DEFAULT_KUBECONFIG;

@@ -11,7 +11,7 @@ use kube::core::Status;
 use operator::Config;
 use operator::cache::object::{Object, watched_resource};
 use operator::cache::scope;
-use routing::types::watched::Watched;
+use routing::types::Watched;
 
 use super::crds;
 use super::error::ClusterError;

@@ -9,8 +9,8 @@ use model::followed::{CONTENT, placeholder};
 use model::{Lookup, MemberId};
 use operator::cache::object::Object;
 use operator::reconcile::gather::read_input;
-use routing::publisher::ConfigMaps;
-use routing::publisher::sources::{self, PUBLIC, Sources, unlisted, uses};
+use routing::publisher::sources::{PUBLIC, unlisted, uses};
+use routing::publisher::{ConfigMaps, Sources, source_kinds};
 
 use super::{ClusterError, list};
 
@@ -45,7 +45,7 @@ impl Used {
             used.sources.set_uses(&MemberId { kind: kind.name, key: resource.key() }, all);
         }
         for (name, address) in kinds {
-            let Some(of) = sources::kind(name).filter(|_| !PUBLIC.contains(&name)) else {
+            let Some(of) = source_kinds::kind(name).filter(|_| !PUBLIC.contains(&name)) else {
                 used.sources.set_public(name, Ok(address.unwrap_or(placeholder(name)).to_owned()));
                 continue;
             };

@@ -8,7 +8,7 @@ use kinds::Resource;
 use kinds::json::put;
 use kinds::table::Parents;
 use kinds::upload::Inputs;
-use model::desired::Desired;
+use model::Desired;
 use sandbox::kubernetes::Status;
 use serde_json::{Value, json};
 

@@ -6,7 +6,7 @@ use anyhow::bail;
 use clap::ValueEnum;
 use kinds::Kind;
 use routing::connector::ConnectorConfig;
-use routing::types::config::{DefaultTunnelAccess, RoutingConfig};
+use routing::types::{DefaultTunnelAccess, RoutingConfig};
 
 use super::run::RunArguments;
 

@@ -9,12 +9,13 @@ use cf_api::token::Secret;
 use clap::Args;
 use kinds::names::{FINALIZER, TOKEN_PROTECTION_FINALIZER, gateway, ingress as names};
 use model::dns::host::is_dns_name;
+use model::namespace_lists;
 use model::trusted::TrustedNamespaces;
 use routing::connector::ConnectorConfig;
 use routing::types::comment::Template;
-use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 use routing::types::domain_filter::{Domain, DomainFilter};
 use routing::types::sources::SourceSettings;
+use routing::types::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 
 use crate::flags::text::trimmed;
 
@@ -251,7 +252,7 @@ fn gateway_controller(text: &str) -> Result<String, String> {
     if [FINALIZER, TOKEN_PROTECTION_FINALIZER].contains(&name) {
         return Err(format!("kflare uses this name as another finalizer; choose one such as {prefix}team-b"));
     }
-    let is_qualified = model::access::is_valid(&serde_json::json!({ "matchLabels": { name: "" } }));
+    let is_qualified = namespace_lists::is_valid(&serde_json::json!({ "matchLabels": { name: "" } }));
     (is_qualified && name.starts_with(prefix)).then(|| name.to_owned()).ok_or_else(|| {
         format!("write {prefix} and at most 63 letters, digits, '-', '_' or '.', such as {prefix}team-b")
     })

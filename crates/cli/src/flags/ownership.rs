@@ -2,7 +2,7 @@
 
 use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};
-use model::settings::Settings;
+use model::Settings;
 
 use super::scope::namespace;
 

@@ -11,7 +11,7 @@ use kinds::names::{self, ingress};
 use kinds::table::{Scope, Source};
 use kinds::{Key, Kind, Resource};
 use operator::cache::object::token_place;
-use routing::publisher::sources;
+use routing::publisher::{source_kinds, sources};
 use routing::source::RouteSource;
 use routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
 use routing::source::ingress::{INGRESS, INGRESS_CLASS};
@@ -280,7 +280,7 @@ fn read_kind(manifest: &Manifest) -> Option<(&'static str, Scope)> {
         ("v1", "Secret") => Some((Source::Secret.name(), Scope::Namespaced)),
         ("v1", "ConfigMap") => Some((Source::ConfigMap.name(), Scope::Namespaced)),
         _ => {
-            let of = Watched::of(kind).or_else(|| sources::kind(kind))?;
+            let of = Watched::of(kind).or_else(|| source_kinds::kind(kind))?;
             (group(of.api_version) == group(version)).then_some((of.kind, of.scope))
         }
     }

@@ -10,6 +10,9 @@ use crate::repository::root;
 /// The most files that may import each other. A reader has to keep them all in mind at once.
 const CYCLE_MAX: usize = 10;
 
+/// The same, if a folder's `mod.rs` and the files below it may import each other, as a type and its methods do.
+const SIBLING_CYCLE_MAX: usize = 3;
+
 /// Stands in a list of ARCHITECTURE.md for the modules that it does not name.
 const OTHERS: &str = "*";
 
@@ -208,8 +211,20 @@ fn the_tests_of_the_sandbox_import_nothing_else_of_ours() {
 #[test]
 fn import_cycles_are_small() {
     for name in ENGINES.into_iter().chain(["kinds", "cf-api", "operator", "cli"]) {
-        let graph = graph_of(name);
-        assert_eq!(cycles(&graph).into_iter().find(|it| it.len() > CYCLE_MAX), None, "in {name}");
+        let mut graph = graph_of(name);
+        assert_eq!(cycles(&graph).into_iter().find(|cycle| cycle.len() > CYCLE_MAX), None, "in {name}");
+        // A kind's table holds its hooks, and each hook is given the table.
+        if name == "kinds" {
+            continue;
+        }
+        for (from, imported) in &mut graph {
+            imported.retain(|to| !to.starts_with(from) && !from.starts_with(to));
+        }
+        assert_eq!(
+            cycles(&graph).into_iter().find(|cycle| cycle.len() > SIBLING_CYCLE_MAX),
+            None,
+            "in {name}"
+        );
     }
 }
 

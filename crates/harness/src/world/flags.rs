@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use model::settings::Settings;
+use model::Settings;
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
 use operator::config::RegistryConfig;

@@ -2,6 +2,7 @@
 //! other.
 
 use harness::checker::problems::Problems;
+use harness::checker::visitors;
 use harness::world::{ClusterSpec, FIRST_CLUSTER, World};
 use kinds::names;
 use sandbox::kubernetes::Status;
@@ -22,7 +23,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
         world.enter(cluster)?;
         problems.other.extend(checker::lies(world));
     }
-    problems.other.extend(Box::pin(harness::checker::visitors::disagreements(world, None)).await);
+    problems.other.extend(Box::pin(visitors::disagreements(world, None)).await);
 
     patch_all(world, |_| {
         Some(json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } }))

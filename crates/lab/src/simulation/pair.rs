@@ -6,6 +6,7 @@ use std::time::Duration;
 use harness::checker::excuses::Excuse;
 use harness::checker::object::text;
 use harness::checker::problems::Problems;
+use harness::checker::visitors;
 use harness::world::{ClusterSpec, World};
 use kinds::names;
 use sandbox::kubernetes::Status;
@@ -44,7 +45,7 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
         problems.append(failover::misplaced(world, cluster));
     }
     problems.other.extend(failover::left_on_standby(world));
-    problems.other.extend(Box::pin(harness::checker::visitors::disagreements(world, None)).await);
+    problems.other.extend(Box::pin(visitors::disagreements(world, None)).await);
     if world.clusters().any(logins::were_asked_for) {
         problems.append(Box::pin(judge_logins(world, &clusters)).await?);
     }

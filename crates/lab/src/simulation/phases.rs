@@ -3,6 +3,7 @@
 
 use harness::checker::object::{annotation, key, path, ready, text};
 use harness::checker::problems::Problems;
+use harness::checker::visitors;
 use harness::world::{ACCOUNT_ID, SECRET_NAME, Settled, TOKEN, TOKEN_KEY, World};
 use jiff::SignedDuration;
 use kinds::names::{self, ingress};
@@ -28,7 +29,7 @@ pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Problem
     problems.append(checker::unserved(world));
     problems.append(checker::duplicate_products(world));
     problems.other.extend(at_rest(world).await);
-    problems.other.extend(Box::pin(harness::checker::visitors::disagreements(world, None)).await);
+    problems.other.extend(Box::pin(visitors::disagreements(world, None)).await);
     problems
 }
 
@@ -60,7 +61,7 @@ pub(super) async fn published_phase(world: &mut World) -> Problems {
     if writes.total() > 0 {
         problems.other.push(format!("at rest {writes:?} were made"));
     }
-    problems.other.extend(Box::pin(harness::checker::visitors::disagreements(world, None)).await);
+    problems.other.extend(Box::pin(visitors::disagreements(world, None)).await);
     problems.append(checker::broken_promises(world));
     problems
 }
@@ -76,7 +77,7 @@ pub(super) async fn granted_phase(world: &mut World) -> Problems {
     problems.other.extend(checker::lies(world));
     problems.append(checker::unsettled(world));
     problems.other.extend(at_rest(world).await);
-    problems.other.extend(Box::pin(harness::checker::visitors::disagreements(world, None)).await);
+    problems.other.extend(Box::pin(visitors::disagreements(world, None)).await);
     let held = json!({ names::PAUSED: null, names::DELETION_POLICY: "delete" });
     patch_all(world, |_| Some(json!({ "metadata": { "annotations": held } })));
     delete_all(world);
@@ -220,7 +221,7 @@ pub(super) async fn end_phase(world: &mut World) -> Problems {
 
 /// After hosts have moved, kflare must agree with the edge about them, and a prune of everything must finish.
 pub(super) async fn moved_phase(world: &mut World) -> Problems {
-    let other = Box::pin(harness::checker::visitors::disagreements(world, None)).await;
+    let other = Box::pin(visitors::disagreements(world, None)).await;
     let mut problems = Problems { safety: harness::checker::left_open(world), other };
     // A deleted DNSPublisher leaves its records, which would keep their logins.
     for service in world.kubernetes.list("Service") {

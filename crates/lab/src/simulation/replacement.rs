@@ -7,6 +7,7 @@ use harness::checker::excuses::Excuse;
 use harness::checker::history::{History, named_ids};
 use harness::checker::object::{annotation, is_going, is_ready, key, ready, text};
 use harness::checker::problems::Problems;
+use harness::checker::visitors;
 use harness::scenario::forget;
 use harness::world::{ClusterSpec, FIRST_CLUSTER, World};
 use kinds::names;
@@ -29,7 +30,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     converge(world, &both).await?;
     let mut problems = Problems::default();
     problems.other.extend(written_at_rest(world).await);
-    problems.other.extend(Box::pin(harness::checker::visitors::disagreements(world, None)).await);
+    problems.other.extend(Box::pin(visitors::disagreements(world, None)).await);
     // While it is stopped, it cannot repair what the other one breaks.
     world.crash();
     let before = faults(world);

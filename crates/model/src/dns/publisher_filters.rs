@@ -11,7 +11,7 @@ use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::access::selects;
+use crate::namespace_lists::selects;
 use crate::selector;
 
 /// A selector in kubectl's syntax.

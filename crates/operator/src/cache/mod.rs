@@ -24,7 +24,8 @@ use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 pub use model::version::{Source, is_newer};
 use model::{CreateIntent, Lookup, MemberId, Settings};
-use routing::publisher::sources::{Sources, uses};
+use routing::publisher::Sources;
+use routing::publisher::sources::uses;
 
 use self::inputs::InUse;
 use self::row::Row;

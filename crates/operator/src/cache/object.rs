@@ -17,7 +17,7 @@ use kube::{Api, Client};
 use model::finding::{Remark, has_remark};
 use model::rollback::has_lost_fields;
 use routing::connector::Target;
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 

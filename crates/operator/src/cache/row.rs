@@ -131,7 +131,7 @@ impl Row {
                 shared_spec: object::shared_spec(kind, resource),
                 claim,
                 ready_generation: resource.observed_generation().filter(|_| ready),
-                synced: object::digest(&resource.status[model::snapshot::SYNCED_HASH]),
+                synced: object::digest(&resource.status[model::member::SYNCED_HASH]),
                 wants: object::wants(kind, resource),
                 references: kind.dependencies(resource).into(),
                 lists: kind.lists(resource).into(),
@@ -148,7 +148,7 @@ impl Row {
             },
             phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(shared),
-            has_managed: model::snapshot::has_managed(kind, resource),
+            has_managed: model::member::has_managed(kind, resource),
             role: role(kind, resource),
             takes: resource.annotation(names::TAKE_FROM).is_some(),
             is_login: kind.name == names::routing::APPLICATION_KIND && names::is_login(resource),
@@ -197,7 +197,7 @@ fn inputs(kind: &'static Kind, resource: &Resource, source: table::Source) -> im
 /// An observer holds nothing, but other resources may have their objects inside a shared one.
 fn role(kind: &Kind, resource: &Resource) -> Option<Role> {
     if policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY))
-        && !model::snapshot::has_managed(kind, resource)
+        && !model::member::has_managed(kind, resource)
     {
         return kind.is_shared().then_some(Role::Refers);
     }

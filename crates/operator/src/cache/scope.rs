@@ -6,8 +6,8 @@ use kinds::json::{items, text};
 use kinds::{Kind, Resource};
 use kube::core::{ApiResource, DynamicResourceScope, PartialObjectMeta};
 use kube::{Api, Client};
-use model::access::selects;
-use routing::types::watched::{WatchScope, Watched};
+use model::namespace_lists::selects;
+use routing::types::{WatchScope, Watched};
 use serde_json::Value;
 
 use super::object::watched_resource;

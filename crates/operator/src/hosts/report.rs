@@ -6,7 +6,7 @@ use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource, names};
 use kube::core::ApiResource;
 use model::{Event, MemberId};
-use routing::publisher::sources;
+use routing::publisher::source_kinds;
 use routing::types::Watched;
 use routing::types::events::resolved_note;
 use tokio::time::{Instant, timeout};
@@ -114,7 +114,7 @@ impl<'r> Reporter<'r> {
 /// Returns the type of the object that a finding is about, and what an Event needs of it.
 fn find(state: &State, id: &MemberId) -> Option<(ApiResource, Resource)> {
     let route = || Some((Watched::of(id.kind)?, state.routing.as_ref()?.object(id.kind, &id.key)?));
-    let source = || Some((sources::kind(id.kind)?, state.cache.sources.get(id.kind, &id.key)?));
+    let source = || Some((source_kinds::kind(id.kind)?, state.cache.sources.get(id.kind, &id.key)?));
     let (of, object) = match kinds::kind(id.kind) {
         Some(kind) => (api_resource(kind), state.cache.get(id.kind, &id.key).found()?.clone()),
         None => route().or_else(source).map(|(of, object)| (watched_resource(of), object))?,

@@ -8,7 +8,7 @@ use kinds::Resource;
 use kube::Client;
 use model::{Event, Lookup, Request, RouteKey};
 use routing::index::{GatewayApi, Index, observation};
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use tokio::sync::watch;
 use tokio::time::Instant;
 

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use kinds::{Key, Resource};
 use model::Source;
-use routing::types::SERVICE;
-use routing::types::watched::{Objects, Watched};
+use routing::types::{Objects, SERVICE, Watched};
 
 use crate::state::Shared;
 

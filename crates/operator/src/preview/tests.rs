@@ -12,9 +12,10 @@ use cf_api::token::Secret;
 use http::{Request, Response};
 use jiff::Timestamp;
 use kube::Api;
-use model::act::{Part, Target};
-use model::read::ReadTarget;
-use model::{CredId, Observed, Outcome, Patch, Proof, Read, ReadResponse, Snapshot, UnitKey, Write};
+use model::{
+    CredId, Observed, Outcome, Part, Patch, Proof, Read, ReadResponse, ReadTarget, Snapshot, Target, UnitKey,
+    Write,
+};
 use serde_json::json;
 use tower::util::BoxCloneSyncService;
 
@@ -68,12 +69,12 @@ fn snapshot() -> Snapshot {
     let object = serde_json::from_value(json!({"metadata": {"name": "www", "namespace": "apps"}})).unwrap();
     Snapshot {
         unit: UnitKey::Object(member()),
-        members: [(member(), model::Member::new(kind, object, Class::User))].into(),
+        members: [(member(), model::member::Member::new(kind, object, Class::User))].into(),
         claims: Default::default(),
         listing: Observed::Unread,
         phase: Default::default(),
         complete: true,
-        rival: model::Lookup::Missing,
+        rival: model::observed::Lookup::Missing,
         quota_room: None,
         publishers: Vec::new(),
         deletions: Default::default(),

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use model::next_check::NextCheck;
-use model::{MemberId, UnitKey};
+use model::{MemberId, NextCheck, UnitKey};
 use tokio::time::Instant;
 
 use crate::timings::Timings;

@@ -299,7 +299,7 @@ fn an_object_is_checked_at_most_one_and_a_tenth_intervals_after_its_last_check()
 
 #[test]
 fn of_the_units_that_write_at_one_place_one_runs_at_a_time() {
-    use model::unit::Projection;
+    use model::Projection;
     let (mut queue, now) = (queue(), Instant::now());
     let place = Key::new("", ZONE);
     let (hosts, member) =

@@ -10,6 +10,7 @@ use kube::core::ApiResource;
 use model::audit::ChangeRecord;
 use model::resources::account_kind;
 use model::{Act, Event, Member, MemberId, Outcome, Read, ReadResponse, Snapshot};
+use resources::audit;
 
 use crate::cache::object;
 use crate::credentials::Tokens;
@@ -138,7 +139,7 @@ impl Context {
             Effects::Sent(status) => {
                 let veto = || act.parts.iter().find_map(|part| self.veto(snapshot, &part.member, time));
                 let outcome = self.sender.act(act, class, tokens, time, &veto).await;
-                status.record(&resources::audit::changes(snapshot, act, &outcome), |kind, key| {
+                status.record(&audit::changes(snapshot, act, &outcome), |kind, key| {
                     let member = snapshot.members.get(&MemberId { kind, key: key.clone() })?;
                     Some((object::api_resource(member.kind), member.object.clone()))
                 });

@@ -11,7 +11,7 @@ use kinds::json::as_text;
 use kinds::{Key, Kind, Reason, Resource};
 use model::finding::Finding;
 use model::{Event, Lookup, MemberId, RouteKey};
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
 

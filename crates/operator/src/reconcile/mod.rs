@@ -36,10 +36,10 @@ use cf_api::error::TransportFailure;
 use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
-use model::act::Target;
-use model::next_check::NextCheck;
-use model::snapshot::{Credential, Member, Snapshot};
-use model::{Act, Decision, Hold, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey};
+use model::{
+    Act, Credential, Decision, Hold, Member, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply,
+    Request, Snapshot, Target, UnitKey,
+};
 use resources::Report;
 use tokio::time::Instant;
 
@@ -212,7 +212,7 @@ impl<'c> Reconcile<'c> {
                     let read = Box::pin(gather::kept_objects(&sender.kubernetes, lease));
                     let read = tokio::time::timeout(sender.kubernetes_timeout, read).await;
                     self.snapshot.deletions.kept_objects =
-                        read.unwrap_or_else(|elapsed| model::Lookup::Unknown(elapsed.to_string()));
+                        read.unwrap_or_else(|elapsed| model::observed::Lookup::Unknown(elapsed.to_string()));
                 }
                 Decision::Registry(request, asking) => self.sync_registry(&request, &asking).await,
             }

@@ -10,8 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 use kinds::table::Grouping;
 use kinds::{Key, Reason};
-use model::read::ReadTarget;
-use model::{MemberId, Read, ReadResponse, UnitKey};
+use model::{MemberId, Read, ReadResponse, ReadTarget, UnitKey};
 use resources::List;
 use tokio::time::Instant;
 

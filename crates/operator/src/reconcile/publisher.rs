@@ -9,7 +9,7 @@ use model::published::Published;
 use model::resources::zone_kind;
 use model::{Event, Hold, Member, MemberId, Outcome, ReadResponse};
 use resources::decide::stage::class_of;
-use routing::publisher::{CONFIG_MAP, Memory, Publication, ZoneSync, sources};
+use routing::publisher::{CONFIG_MAP, Memory, Publication, ZoneSync, source_kinds, sources};
 
 use super::{Reconcile, token_verdict};
 use crate::cache::object::{api_resource, watched_resource};
@@ -167,7 +167,7 @@ impl Run<'_> {
         let namespaces = shared.lock().cache.scope.namespaces.clone();
         let kinds = sources::uses(self.member.kind, &self.member.object)
             .into_iter()
-            .filter_map(|it| sources::kind(it.0));
+            .filter_map(|it| source_kinds::kind(it.0));
         for (of, api) in Vec::from_iter(
             kinds.flat_map(|of| routing_apis(client, of, &namespaces).into_iter().map(move |it| (of, it))),
         ) {
@@ -191,7 +191,7 @@ impl Run<'_> {
 
     /// Returns the source that an Event is about, or else the publisher.
     fn find(&self, kind: &str, key: &Key) -> Option<(ApiResource, Resource)> {
-        match sources::kind(kind) {
+        match source_kinds::kind(kind) {
             None if kind == CONFIG_MAP.kind => {
                 let state = self.of.context.shared.lock();
                 let config_maps = state.cache.sources.config_maps.get(&self.member.object.key())?;

@@ -19,7 +19,7 @@ use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
 use model::{Act, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, Target, Verb};
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use serde_json::{Value, json};
 
 use crate::cache::object::{self, Object, watched_resource};

@@ -5,9 +5,10 @@
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use model::next_check::NextCheck;
-use model::snapshot::{Credential, Member, ReadFault, Snapshot};
-use model::{Act, CredId, MemberId, Outcome, Read, ReadResponse, Reply, Request};
+use model::{
+    Act, CredId, Credential, Member, MemberId, NextCheck, Outcome, Read, ReadFault, ReadResponse, Reply,
+    Request, Snapshot,
+};
 use resources::Report;
 
 use crate::credentials::rejected::TokenVerdict;
@@ -89,9 +90,7 @@ mod tests {
     use cf_api::request::{Method, Request as Call};
     use jiff::Timestamp;
     use kinds::{Key, Resource};
-    use model::progress::Memory;
-    use model::read::ReadTarget;
-    use model::{Observed, UnitKey};
+    use model::{Memory, Observed, ReadTarget, UnitKey};
 
     use super::*;
 
@@ -118,7 +117,7 @@ mod tests {
             listing: Observed::Unread,
             phase: Default::default(),
             complete: true,
-            rival: model::Lookup::Missing,
+            rival: model::observed::Lookup::Missing,
             refused: BTreeSet::new(),
             quota_room: None,
             publishers: Vec::new(),

@@ -12,8 +12,7 @@ pub mod predecessor;
 mod tests;
 
 use cf_api::budget::Class;
-use model::next_check::NextCheck;
-use model::{MemberId, Projection, UnitKey};
+use model::{MemberId, NextCheck, Projection, UnitKey};
 use routing::reconcile::{NextStep, Reconcile, postponement};
 
 use self::context::ReconcileContext;

@@ -10,9 +10,8 @@ use model::resources::account_kind;
 use model::{Lookup, Source};
 use routing::index::{ConnectorNeed, Index, TunnelSource};
 use routing::source::ingress::{INGRESS, INGRESS_CLASS};
-use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use routing::types::sources::SourceSettings;
-use routing::types::watched::Watched;
+use routing::types::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig, Watched};
 use serde_json::{Value, json};
 
 use super::*;

@@ -6,8 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
-use model::progress::Memory;
-use model::{MemberId, UnitKey};
+use model::{MemberId, Memory, UnitKey};
 use tokio::time::Instant;
 
 use crate::limits::MEMORIES_SLACK;

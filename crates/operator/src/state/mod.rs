@@ -24,10 +24,9 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
-use model::progress::Memory;
 use model::published::PublishedHost;
 use model::resources::account_kind;
-use model::{CredId, MemberId, Projection, Source, UnitKey};
+use model::{CredId, MemberId, Memory, Projection, Source, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 

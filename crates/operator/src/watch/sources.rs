@@ -6,7 +6,8 @@ use bytes::Bytes;
 use futures::future::{join, join_all};
 use kube::Client;
 use routing::publisher::public_address;
-use routing::publisher::sources::{KINDS, PUBLIC, SourceKind};
+use routing::publisher::source_kinds::{KINDS, SourceKind};
+use routing::publisher::sources::PUBLIC;
 use tower::ServiceExt;
 
 use super::informer::watch_source;

@@ -4,7 +4,7 @@
 
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
-use model::snapshot::has_managed;
+use model::member::has_managed;
 use model::{
     Act, Claim, CreateIntent, End, ExistingSecret, Hold, Intent, Labelled, Lookup, Member, MemberId,
     Observed, Outcome, Part, Patch, Reply, Request, Snapshot, Target, Write, lag,

@@ -9,10 +9,8 @@ use cf_api::budget::Class;
 use cf_api::request::Method;
 use jiff::Timestamp;
 use kinds::table::Usage;
-use model::read::ReadTarget;
 use model::request::{reading_context, request};
-use model::step::Step;
-use model::{Member, MemberId, Read, ReadResponse, Snapshot, UnitKey, Write};
+use model::{Member, MemberId, Read, ReadResponse, ReadTarget, Snapshot, Step, UnitKey, Write};
 use serde_json::Value;
 
 use crate::decide::lifecycle::step;

@@ -7,8 +7,8 @@ use jiff::Timestamp;
 use kinds::table::Traits;
 use kinds::{Kind, Reason, names};
 use model::{
-    Claim, Context, CreateIntent, Desired, Hold, Labelled, Member, MemberId, Proof, Snapshot, context,
-    holder, is_id_of, loose_key, policy, reading_context,
+    Claim, Context, CreateIntent, Desired, Hold, Labelled, Member, MemberId, Proof, Snapshot, access,
+    context, holder, is_id_of, loose_key, policy, reading_context,
 };
 use serde_json::Value;
 
@@ -116,7 +116,7 @@ pub(crate) fn matches_spec(member: &Member, live: &Value) -> Result<bool, Hold> 
 /// Returns the object ID of a member that is being deleted, if the object must be read and checked first.
 pub(crate) fn id_to_verify(member: &Member) -> Option<&str> {
     let external = member.kind.external_id(&member.object)?;
-    let counts = context::is_barred(member) == Ok(false) && !member.progress.delete.done;
+    let counts = access::is_barred(member) == Ok(false) && !member.progress.delete.done;
     (counts && needs_verification(member, external)).then_some(external)
 }
 

@@ -5,8 +5,8 @@ use jiff::Timestamp;
 use kinds::table::Lifecycle;
 use kinds::{Reason, names};
 use model::conditions::set_condition;
-use model::context::account_id;
 use model::kept_objects::Cause;
+use model::parents::account_id;
 use model::{
     ApplyTask, DeleteTask, Deletion, Event, Hold, KeptObject, KeptObjects, Lookup, Member, Snapshot, Step,
     Write, at_seconds, policy,

@@ -5,7 +5,7 @@
 //! the oldest resource wins. The delete itself is planned in `deletion`.
 
 use kinds::{Reason, names};
-use model::{Deletion, FieldDiff, Hold, Lookup, Member, MemberId, Obstacle, access, context, listed, policy};
+use model::{Deletion, FieldDiff, Hold, Lookup, Member, MemberId, Obstacle, access, listed, parents, policy};
 
 /// The resource that is responsible for deleting a shared object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,8 +100,8 @@ fn shares_object(member: &Member, sharer: &Member) -> bool {
         Lookup::Missing => return false,
         Lookup::Unread | Lookup::Unknown(_) => return true,
     };
-    let ours = member.account.found().and_then(|account| context::account_id(account));
-    let is_ours = context::account_id(account).is_none_or(|theirs| ours.is_none_or(|ours| ours == theirs));
+    let ours = member.account.found().and_then(|account| parents::account_id(account));
+    let is_ours = parents::account_id(account).is_none_or(|theirs| ours.is_none_or(|ours| ours == theirs));
     let shared = member.kind.external_id(&member.object);
     let is_recorded = shared.is_some() && sharer.recorded_id() == shared;
     let is_barred =

@@ -9,7 +9,7 @@ use kinds::names;
 use model::difference::has_been_in_sync;
 use model::finding::{Remark, has_remark};
 use model::limits::STORED_VALUE_BYTES_MAX;
-use model::snapshot::SYNCED_HASH;
+use model::member::SYNCED_HASH;
 use model::{FieldDiff, Member, policy, shortened};
 use serde_json::{Value, json};
 

@@ -8,10 +8,11 @@ use kinds::json::put;
 use kinds::table::Parents;
 use kinds::upload::{APPLIED_ENTRIES, APPLIED_SECRETS};
 use kinds::{Key, Reason, Resource, names};
-use model::context::{account_id, is_barred};
+use model::access::{self, is_barred};
+use model::parents::account_id;
 use model::{
     CreateIntent, DeleteTask, Deletion, Event, Hold, Member, MemberId, Patch, Snapshot, Step, Successor,
-    Target, Write, access, applied_list, followed, is_guarded, policy,
+    Target, Write, applied_list, followed, is_guarded, policy,
 };
 use serde_json::{Map, Value, json};
 

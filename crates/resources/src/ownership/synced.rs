@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-pub(crate) use model::snapshot::SYNCED_HASH;
+pub(crate) use model::member::SYNCED_HASH;
 use model::{Hold, Member, followed, is_set, rollback, secret_content, secret_input};
 use serde_json::{Value, json};
 

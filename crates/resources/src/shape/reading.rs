@@ -3,7 +3,7 @@
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use model::{
-    Context, Member, MemberId, Observed, Read, ReadFault, ReadTarget, Snapshot, context, hold_from_fault,
+    Context, Member, MemberId, Observed, Read, ReadFault, ReadTarget, Snapshot, access, hold_from_fault,
     policy, reading_context,
 };
 
@@ -27,7 +27,7 @@ pub(crate) fn id_to_refresh(member: &Member) -> Option<&str> {
         && !(member.dependents.is_empty()
             || member.progress.is_settled()
             || policy::is_paused(&member.object))
-        && context::is_barred(member) == Ok(false);
+        && access::is_barred(member) == Ok(false);
     member.recorded_id().filter(|recorded| applies && member.external_id() == Some(recorded))
 }
 

@@ -7,7 +7,7 @@ use std::fmt;
 
 use kinds::Key;
 use kinds::names::{self, connector as key};
-use model::snapshot::Lookup;
+use model::Lookup;
 use serde_json::{Value, json};
 
 use super::contention::Contention;

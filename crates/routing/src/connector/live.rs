@@ -4,7 +4,7 @@ use std::fmt;
 
 use kinds::json::as_items;
 use kinds::names::{self, connector as key};
-use model::snapshot::Lookup;
+use model::Lookup;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 

@@ -2,7 +2,7 @@
 
 use kinds::Key;
 use kinds::names::{self, connector as key};
-use model::snapshot::Lookup;
+use model::Lookup;
 use serde_json::{Value, json};
 
 use super::customization::Customization;

@@ -17,9 +17,8 @@ use serde_json::{Map, Value};
 
 use super::desired::{DesiredHost, TunnelName};
 use super::scope::{LiveRecords, OtherWriters, Placement, Takeover, ZoneScope};
-use crate::types::RecordAttributes;
 use crate::types::comment::{Variables, truncated};
-use crate::types::watched::Watched;
+use crate::types::{RecordAttributes, Watched};
 
 /// Why a host gets no records.
 enum Obstacle {

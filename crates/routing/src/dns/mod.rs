@@ -22,7 +22,7 @@ use self::host::HostPlanner;
 pub use self::notices::host_notices;
 pub use self::scope::{LiveRecords, ZoneScope};
 pub(crate) use self::scope::{OtherWriters, Placement, Takeover};
-use crate::types::sources::ANY_ROUTE;
+use crate::types::ANY_ROUTE;
 
 /// Whether the records prove that this tunnel has served routes before: a host has both a CNAME to the tunnel and an
 /// ownership TXT record that names it, or the comment that early versions of STRRL's ingress controller wrote instead.

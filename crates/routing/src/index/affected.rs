@@ -10,10 +10,11 @@ use kinds::Key;
 use model::Projection;
 use model::dns::host::covers;
 
+use super::Index;
 use super::last_sync::RuleInputs;
+use super::tunnel_source::TunnelSource;
 use super::view::{Routed, RoutingView};
-use super::{Index, TunnelSource};
-use crate::tunnel::rules::Rule;
+use crate::tunnel::rule::Rule;
 use crate::types::{Exposed, RouteState, Wakes, forwards};
 
 impl Index {

@@ -12,12 +12,13 @@ use model::resources::{Resources, account_kind};
 use model::{MemberId, RouteKey};
 use serde_json::Value;
 
+use super::Index;
 use super::store::Row;
+use super::tunnel_source::TunnelSource;
 use super::wakes::{may_name, texts_of_host};
-use super::{Index, TunnelSource};
 use crate::source::{RouteSource, member_of};
 use crate::tunnel::opened::{Opened, checked, opened, protected};
-use crate::tunnel::rules::Rule;
+use crate::tunnel::rule::Rule;
 use crate::types::login_paths::Addresses;
 use crate::types::{Application, Notice, Severity, Wakes};
 

@@ -8,15 +8,16 @@ use kinds::names::PUBLIC;
 use model::version;
 use serde_json::Value;
 
+use crate::index::Index;
+use crate::index::gateway_api::GatewayApi;
 use crate::index::last_sync::LastRulesSync;
 use crate::index::store::Store;
 use crate::index::view::RoutingView;
-use crate::index::{GatewayApi, Index};
 use crate::source::RouteSource;
 use crate::source::access::declared;
 use crate::tunnel::attribution::{id, placeholder};
 use crate::tunnel::live::{LiveRule, RuleOfPath, namespace_of};
-use crate::tunnel::rules::Rule;
+use crate::tunnel::rule::Rule;
 use crate::types::{ANY_ROUTE, Exposed, FAILED, KnownRules, Objects, UNAVAILABLE};
 
 impl Index {

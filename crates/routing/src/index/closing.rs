@@ -8,7 +8,8 @@ use super::view::RoutingView;
 use crate::source::member_of;
 use crate::tunnel::closing::closes;
 use crate::tunnel::handover::RetainedRules;
-use crate::tunnel::rules::{Rule, assemble};
+use crate::tunnel::rule::Rule;
+use crate::tunnel::rules::assemble;
 
 impl Index {
     /// The units of the tunnels whose rules have not been reconciled since the last change.

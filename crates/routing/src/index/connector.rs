@@ -8,10 +8,11 @@ use model::resources::Resources;
 use model::rollback::has_lost_fields;
 use model::{Lookup, MemberId};
 
+use super::Index;
 use super::cached_tunnel::tunnel_id;
 use super::requested::asks_for_connector;
 use super::token::CachedToken;
-use super::{Index, TunnelSource};
+use super::tunnel_source::TunnelSource;
 use crate::types::{Notice, Selection, Wakes};
 
 /// Whether a tunnel needs a connector.

@@ -15,7 +15,8 @@ use model::resources::{Resources, account_kind, zone_kind};
 use model::{Member, MemberId, RouteKey};
 
 use super::Index;
-use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::tunnel_source::TunnelSource;
+use super::tunnels::ManagedTunnel;
 use super::view::{Routed, RoutingView};
 use crate::types::{ANY_ROUTES, DefaultTunnelAccess};
 

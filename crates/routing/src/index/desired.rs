@@ -14,7 +14,7 @@ use model::{Projection, RouteKey};
 
 use super::Index;
 use super::last_sync::{Declared, Leaving, TunnelOwnership};
-use super::tunnels::TunnelSource;
+use super::tunnel_source::TunnelSource;
 use super::view::{Routed, RoutingView};
 use crate::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
 use crate::types::{Exposed, Notice, Wakes};

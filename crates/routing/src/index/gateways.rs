@@ -8,9 +8,11 @@ use model::MemberId;
 use model::limits::ROUTES_WITHOUT_DELAY_MAX;
 use serde_json::Value;
 
+use super::Index;
+use super::gateway_api::GatewayApi;
 use super::store::Row;
+use super::tunnel_source::TunnelSource;
 use super::view::{Destination, RoutingView};
-use super::{GatewayApi, Index, TunnelSource};
 use crate::source::access::declared;
 use crate::source::gateway::objects::{GATEWAY, HTTP_ROUTE, LISTENER_SET};
 use crate::source::gateway::{self, Effect, GATEWAYS, ROUTES};

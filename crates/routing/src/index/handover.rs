@@ -8,16 +8,17 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use kinds::Key;
+use model::Projection;
 use model::dns::zone::zone_of;
 use model::limits::HANDOVER_MAX;
-use model::unit::Projection;
 
 use super::Index;
-use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::tunnel_source::TunnelSource;
+use super::tunnels::ManagedTunnel;
 use super::view::RoutingView;
 use crate::dns::desired::DesiredHosts;
 use crate::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_rule, is_at_rest};
-use crate::tunnel::rules::Rule;
+use crate::tunnel::rule::Rule;
 use crate::types::{Exposed, Moment, Wakes};
 
 impl Index {

@@ -13,9 +13,10 @@ use model::dns::tunnel_target;
 use model::finding::{Finding, Impact, Scope};
 use model::resources::Resources;
 
+use super::Index;
 use super::stored_holders::RouteHolders;
+use super::tunnel_source::TunnelSource;
 use super::view::{Routed, RoutingView};
-use super::{Index, TunnelSource};
 use crate::tunnel::host_ownership::{self, Served};
 use crate::types::{Exposed, HostOwnership, Notice, RouteState, Severity, Wakes};
 

@@ -8,9 +8,11 @@ use kinds::{Key, Resource};
 use model::dns::host::covers;
 use serde_json::{Value, json};
 
+use super::Index;
+use super::tunnel_source::TunnelSource;
 use super::view::RoutingView;
-use super::{Index, TunnelSource};
-use crate::tunnel::rules::{Rule, assemble};
+use crate::tunnel::rule::Rule;
+use crate::tunnel::rules::assemble;
 use crate::types::RouteState;
 use crate::types::login_paths::is_within;
 

@@ -12,7 +12,8 @@ use model::failover::Connection;
 use model::{Lookup, MemberId, RouteKey};
 use serde_json::Value;
 
-use super::{Routed, TunnelSource};
+use super::Routed;
+use super::tunnel_source::TunnelSource;
 use crate::dns::audit::SyncedHosts;
 use crate::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::tunnel::handover::{LeavingHost, PendingHost, RoutedRules};
@@ -20,7 +21,8 @@ use crate::tunnel::host_ownership::Served;
 use crate::tunnel::live::Url;
 use crate::tunnel::live_paths::LivePath;
 use crate::tunnel::opened::Protected;
-use crate::tunnel::rules::{Rule, live_rules};
+use crate::tunnel::rule::Rule;
+use crate::tunnel::rules::live_rules;
 use crate::types::ca_files::CaFiles;
 use crate::types::{Exposed, Moment, Notice, forwards};
 

@@ -15,7 +15,8 @@ use super::last_sync::{AccountZones, LastRecordsSync, Predicted, Reported};
 use super::mass_removal::PendingRemovals;
 use super::requested::Requests;
 use super::stored_marks::GatewayMarks;
-use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::tunnel_source::TunnelSource;
+use super::tunnels::ManagedTunnel;
 use crate::types::https::HttpsSettings;
 use crate::types::{Moment, Notice};
 

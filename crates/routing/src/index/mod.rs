@@ -17,6 +17,7 @@ pub(super) mod customer_hosts;
 pub mod dependents;
 mod desired;
 mod digested;
+pub mod gateway_api;
 mod gateways;
 mod grace;
 mod handover;
@@ -50,6 +51,7 @@ mod stored_holders;
 mod stored_marks;
 mod tenants;
 mod token;
+pub mod tunnel_source;
 pub(crate) mod tunnels;
 pub mod view;
 mod wakes;
@@ -66,6 +68,7 @@ use model::resources::Resources;
 use model::{RouteKey, Source};
 
 pub use self::connector::ConnectorNeed;
+pub use self::gateway_api::GatewayApi;
 use self::holders::OtherHolders;
 pub(crate) use self::last_sync::{
     AccountZones, LastRulesSync, LeftRules, OwnedTunnel, Predicted, TunnelOwnership,
@@ -76,10 +79,10 @@ pub use self::settings::Settings;
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub use self::stored_marks::blocked_hosts;
 pub use self::token::{CachedToken, TunnelToken};
+pub use self::tunnel_source::TunnelSource;
 pub(crate) use self::tunnels::ManagedTunnel;
-pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
-pub use self::watched::{GatewayApi, WatchedObjects};
+pub use self::watched::WatchedObjects;
 use crate::source::access::declared;
 use crate::source::gateway::objects::HTTP_ROUTE;
 use crate::source::{RouteSource, SOURCES, Topology};

@@ -15,7 +15,7 @@ use super::preview::{LiveState, Routes, TunnelRoutes};
 use crate::source::RouteSource;
 use crate::source::gateway::objects::GATEWAY;
 use crate::tunnel::change::{Change, change};
-use crate::tunnel::rules::{Rule, Source};
+use crate::tunnel::rule::{Rule, Source};
 use crate::types::{Exposed, Notice, Objects, Role, Severity, SourceSettings, Watched, is_observed};
 
 impl Index {

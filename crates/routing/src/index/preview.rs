@@ -18,7 +18,8 @@ use serde_json::{Value, json};
 use super::Index;
 use super::attribution::unwatched;
 use super::last_sync::{Predicted, TunnelOwnership};
-use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::tunnel_source::TunnelSource;
+use super::tunnels::ManagedTunnel;
 use super::view::RoutingView;
 use crate::dns::desired::{TunnelName, desired_hosts};
 use crate::source::gateway::GATEWAYS;
@@ -28,7 +29,8 @@ use crate::tunnel::handover::RetainedRules;
 use crate::tunnel::host_ownership;
 use crate::tunnel::migration::{RoutingChange, routing_changes};
 use crate::tunnel::opened::{Opened, Protected, checked, opened, protected};
-use crate::tunnel::rules::{Rule, assemble, live_rules};
+use crate::tunnel::rule::Rule;
+use crate::tunnel::rules::{assemble, live_rules};
 use crate::types::{DefaultTunnelAccess, Exposed, Notice, Selection};
 
 /// The result of reading something from Cloudflare for a preview.

@@ -8,8 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::dns::host::covering;
 use model::dns::zone::zone_of;
 
+use super::tunnel_source::TunnelSource;
 use super::view::RoutingView;
-use super::{Index, ManagedTunnel, TunnelSource};
+use super::{Index, ManagedTunnel};
 use crate::dns::desired::TunnelName;
 use crate::types::{Exposed, Wakes};
 

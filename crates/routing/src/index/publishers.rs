@@ -8,7 +8,7 @@ use model::resources::{Resources, account_kind};
 
 use super::Index;
 use crate::source::gateway::objects::GATEWAY;
-use crate::source::gateway::publishers::RouteFilters;
+use crate::source::gateway::route_filters::RouteFilters;
 use crate::types::Wakes;
 
 impl Index {

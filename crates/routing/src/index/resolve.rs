@@ -14,8 +14,9 @@ use model::protective::{NAMESPACE_DELETED, on_class};
 use model::{Lookup, RouteKey};
 
 use super::store::{Resolved, Row};
+use super::tunnel_source::TunnelSource;
 use super::view::RoutingView;
-use super::{Index, ManagedTunnel, TunnelSource};
+use super::{Index, ManagedTunnel};
 use crate::source::gateway::GATEWAYS;
 use crate::source::gateway::objects::GATEWAY;
 use crate::source::interface::Inputs;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use model::policy::Deletion;
+use model::Deletion;
 
 use crate::types::{KnownRules, RoutingConfig};
 

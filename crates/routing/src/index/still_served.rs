@@ -11,11 +11,11 @@ use model::finding::Scope;
 use model::resources::Resources;
 use serde_json::Value;
 
+use super::Index;
 use super::balancers::{Origin, TunnelOrigins};
+use super::tunnel_source::TunnelSource;
 use super::view::{Routed, RoutingView};
-use super::{Index, TunnelSource};
-use crate::types::notice::Severity;
-use crate::types::{Exposed, Notice, RouteState, Wakes};
+use crate::types::{Exposed, Notice, RouteState, Severity, Wakes};
 
 /// Returns a route with only the hosts that `stays` selects, if it has any.
 fn reduced(route: &Exposed, stays: impl Fn(&str) -> bool) -> Option<Exposed> {

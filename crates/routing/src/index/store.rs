@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 use kinds::names::PUBLIC;
 use kinds::{Key, Resource};
-use model::version::{Source, is_newer};
+use model::Source;
+use model::version::is_newer;
 
 use super::view::{Routed, RoutingView};
 use crate::source::access::declared;

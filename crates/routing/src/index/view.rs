@@ -12,7 +12,8 @@ use model::dns::AllowedNamespaces;
 use model::dns::host::covers;
 
 use super::Index;
-use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::tunnel_source::TunnelSource;
+use super::tunnels::ManagedTunnel;
 use crate::source::RouteSource;
 use crate::source::access::declared;
 use crate::source::gateway::objects::HTTP_ROUTE;

@@ -6,7 +6,8 @@ use kinds::Key;
 use model::dns::host::covering;
 use model::{Projection, RouteKey};
 
-use super::{Index, ManagedTunnel, Row, TunnelSource};
+use super::tunnel_source::TunnelSource;
+use super::{Index, ManagedTunnel, Row};
 use crate::source::gateway::GATEWAYS;
 use crate::source::{RouteSource, member_of};
 use crate::types::{Role, Wakes};

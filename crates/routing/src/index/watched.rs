@@ -10,23 +10,11 @@ use super::balancers::TunnelOrigins;
 use super::cached_tunnel::CachedTunnel;
 use super::custom_hostnames::CustomHostnames;
 use super::digested::Digested;
+use super::gateway_api::GatewayApi;
 use super::store::Store;
-use super::tunnels::TunnelSource;
+use super::tunnel_source::TunnelSource;
 use crate::source::Topology;
 use crate::types::{Objects, RoutingConfig, Watched};
-
-/// Whether the kinds of Gateway API can be read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GatewayApi {
-    /// That is not known yet, so nothing is reconciled.
-    Unknown,
-    /// They cannot, and no Gateway is served.
-    Off,
-    /// They cannot, or Gateway API was turned off, but Gateways may be served. Rules that no other route accounts for are kept.
-    Hidden,
-    /// They have been listed.
-    On,
-}
 
 /// The cached objects, and the counters of their changes.
 #[derive(Debug)]

@@ -11,7 +11,7 @@ use model::{protective, selector};
 
 use super::settings::Settings;
 use super::source::RecordSet;
-use super::sources::DNS_ENDPOINT;
+use super::source_kinds::DNS_ENDPOINT;
 use crate::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use crate::source::gateway::opt_out;
 use crate::source::ingress::INGRESS;

@@ -6,9 +6,9 @@ use kinds::json::{items, text};
 use kinds::names::gateway::GROUP;
 use kinds::{Key, Reason, Resource};
 use model::MemberId;
-use model::access::selects;
 use model::dns::host::covers;
 use model::dns::publisher_filters::Filters;
+use model::namespace_lists::selects;
 use model::published::Problem;
 use serde_json::Value;
 

@@ -14,7 +14,7 @@ use model::former_holders::Leaving;
 use model::private_network::ensure_origin_granted;
 use model::published::WhyKept;
 use model::resources::Resources;
-use model::{Hold, Lookup, Member, RouteKey, access, policy};
+use model::{Hold, Lookup, Member, RouteKey, namespace_lists, policy};
 
 use super::annotations::FilteredAnnotations;
 use super::config_maps::ConfigMaps;
@@ -265,7 +265,7 @@ fn check_older_publishers(
 fn check_account(source: &mut Source, member: &Member, namespaces: &Namespaces) {
     let Some(account) = member.account.found() else { return };
     let labels = namespaces.get(source.namespace()).cloned().map_or(Lookup::Missing, Lookup::Found);
-    if access::lists(account, source.namespace(), &labels) {
+    if namespace_lists::lists(account, source.namespace(), &labels) {
         return check_private_origins(source, account, &labels);
     }
     if source.hosts().next().is_some() {

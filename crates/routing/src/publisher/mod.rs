@@ -37,6 +37,7 @@ mod removals;
 mod report;
 mod settings;
 mod source;
+pub mod source_kinds;
 pub mod sources;
 mod targets;
 mod tenants;

@@ -10,7 +10,7 @@ use model::dns::{host, is_address, is_reserved_name};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::sources::{CONFIG_MAPS, KINDS};
+use super::source_kinds::{CONFIG_MAPS, KINDS};
 use super::targets::Target;
 use crate::types::Watched;
 use crate::types::domain_filter::{Domain, DomainFilter};

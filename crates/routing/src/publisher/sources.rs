@@ -16,39 +16,9 @@ use serde_json::{Value, json};
 
 use super::annotations::{self, is_of_external_dns};
 use super::config_maps::ConfigMaps;
+use super::source_kinds::{CONFIG_MAPS, KINDS, SourceKind};
 use crate::source::gateway::objects::{GATEWAY, GRPC_ROUTE, HTTP_ROUTE};
-use crate::source::ingress::INGRESS;
 use crate::types::{SERVICE, Watched};
-
-pub(super) const DNS_ENDPOINT: Watched = Watched {
-    kind: "DNSEndpoint",
-    plural: "DNSEndpoints",
-    api_version: "externaldns.k8s.io/v1alpha1",
-    ..HTTP_ROUTE
-};
-
-/// A kind whose objects have hosts or addresses.
-pub struct SourceKind {
-    /// How it is watched.
-    pub watched: Watched,
-    /// Its field in a DNSPublisher's `sources`.
-    pub sources_field: Option<&'static str>,
-    /// Its field in a DNSRecord's `contentFrom`.
-    pub reference_field: Option<&'static str>,
-}
-
-/// All such kinds.
-pub const KINDS: [SourceKind; 6] = [
-    SourceKind { watched: HTTP_ROUTE, sources_field: Some("httpRoutes"), reference_field: None },
-    SourceKind { watched: GRPC_ROUTE, sources_field: Some("grpcRoutes"), reference_field: None },
-    SourceKind { watched: INGRESS, sources_field: Some("ingresses"), reference_field: Some("ingressRef") },
-    SourceKind { watched: SERVICE, sources_field: Some("services"), reference_field: Some("serviceRef") },
-    SourceKind { watched: DNS_ENDPOINT, sources_field: Some("dnsEndpoints"), reference_field: None },
-    SourceKind { watched: GATEWAY, sources_field: None, reference_field: Some("gatewayRef") },
-];
-
-/// The field of a DNSPublisher's `sources` that names ConfigMaps.
-pub(super) const CONFIG_MAPS: &str = "configMaps";
 
 /// The fields of a spec that are read, in any of these kinds.
 const SPEC_FIELDS: [&str; 10] = [
@@ -100,12 +70,6 @@ pub struct Sources {
     pub changes: u64,
     /// Whether other objects may exist besides these, as in a plan without a cluster. Nothing is removed then.
     pub is_partial: bool,
-}
-
-/// Returns the kind with this name, if it can be a source.
-#[must_use]
-pub fn kind(name: &str) -> Option<Watched> {
-    KINDS.iter().map(|kind| kind.watched).find(|watched| watched.kind == name)
 }
 
 /// Explains why a kind cannot be listed, given the HTTP status.

@@ -14,7 +14,7 @@ use model::published::Problem;
 use super::config_maps::CONFIG_MAP;
 use super::live::LiveZone;
 use super::source::{RecordSet, Source};
-use super::sources::DNS_ENDPOINT;
+use super::source_kinds::DNS_ENDPOINT;
 
 /// A record set, with the first of the objects that ask for it.
 pub(super) struct Pool<'s> {

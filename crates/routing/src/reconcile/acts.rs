@@ -11,7 +11,7 @@ use model::dns::{HostPlan, RecordWrite, tunnel_target};
 use model::{Act, CredId, MemberId, Part, Patch, Proof, Request, Target, Verb, Write};
 use serde_json::{Map, Value, json};
 
-use crate::index::last_sync::OwnedTunnel;
+use crate::index::OwnedTunnel;
 use crate::source::RouteSource;
 use crate::source::interface::StatusForm;
 use crate::tunnel::change::NewConfig;

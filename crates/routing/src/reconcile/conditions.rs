@@ -10,23 +10,21 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Reason, Resource};
-use model::Outcome;
 use model::dns::tunnel_target;
 use model::finding::Scope;
 use model::limits::{
     CATCH_UP_DELAY, OWN_TUNNEL_WATCH_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX,
     STATUS_DELAY_MAX,
 };
-use model::next_check::NextCheck;
+use model::{NextCheck, Outcome};
 use serde_json::Value;
 
 use super::status::{Status, back_off, identity_of, source_of};
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, ReconcileError, acts, gateway_tunnel};
-use crate::index::tunnels::ManagedTunnel;
-use crate::index::view::{Destination, Routed, RoutingView};
-use crate::index::{Index, TunnelSource};
+use crate::index::view::{Destination, RoutingView};
+use crate::index::{Index, ManagedTunnel, Routed, TunnelSource};
 use crate::source::RouteSource;
 use crate::source::gateway::{self, GATEWAYS};
 use crate::source::interface::{Progress, Report, Reporter, Results};

@@ -7,10 +7,9 @@ use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::request::PathError;
 use kinds::retry::Retry;
 use model::limits::REJECTED_TOKEN_RECHECK;
-use model::next_check::NextCheck;
-use model::{Hold, Outcome};
+use model::{Hold, NextCheck, Outcome};
 
-use crate::types::notice::Notice;
+use crate::types::Notice;
 
 const PERMISSIONS: &str = "; unless it has expired or was revoked, it needs DNS: Edit and Zone: Read on the zones, and Cloudflare Tunnel: Edit on the account, which the dashboard may list as Argo Tunnel (Legacy)";
 

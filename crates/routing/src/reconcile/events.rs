@@ -15,11 +15,10 @@ use super::status::Status;
 use super::unit::UnitContext;
 use crate::index::Index;
 use crate::index::view::RoutingView;
-use crate::types::backend::{FAILED, UNAVAILABLE};
 use crate::types::events::{
     annotations, is_about_plain_http, is_about_standby, is_advice_for_host, resolved,
 };
-use crate::types::{Exposed, Notice, RouteState, is_observed};
+use crate::types::{Exposed, FAILED, Notice, RouteState, UNAVAILABLE, is_observed};
 
 impl Status {
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.

@@ -6,8 +6,7 @@ use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::HOST_HOLDERS;
 use kinds::names::gateway::{GATEWAY_MARKS, SERVES_GATEWAYS};
-use model::Outcome;
-use model::next_check::NextCheck;
+use model::{NextCheck, Outcome};
 
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};

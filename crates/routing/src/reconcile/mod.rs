@@ -61,9 +61,7 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::Key;
 use model::limits::{CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG};
-use model::next_check::NextCheck;
-use model::unit::Projection;
-use model::{Act, MemberId, Outcome, Request};
+use model::{Act, MemberId, NextCheck, Outcome, Projection, Request};
 
 pub use self::error::ReconcileError;
 pub use self::observed::{
@@ -74,10 +72,10 @@ pub use self::step::{Flow, NextStep};
 use self::step::{end, may_land};
 use self::unit::Unit;
 pub use self::unit::{Effects, UnitContext};
-use crate::index::tunnels::ManagedTunnel;
+use crate::index::ManagedTunnel;
 use crate::source::RouteSource;
 use crate::source::interface::StatusForm;
-use crate::types::wakes::Moment;
+use crate::types::Moment;
 
 /// Returns when to try again, if a unit may not run now.
 #[must_use]

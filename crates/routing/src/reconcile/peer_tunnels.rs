@@ -8,9 +8,8 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::Key;
 use model::failover::{Connection, poll_interval};
-use model::next_check::NextCheck;
 use model::registry::RegistryRequest;
-use model::unit::Projection;
+use model::{NextCheck, Projection};
 
 use super::observed::RegistryStage;
 use super::step::Flow;

@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 use cf_api::error::Class as ErrorClass;
 use kinds::json::as_items;
 use kinds::names::routing::TUNNEL_KIND;
-use model::is_id_of;
-use model::next_check::NextCheck;
 use model::registry::{Cluster, RegistryRequest, Relation};
+use model::{NextCheck, is_id_of};
 
 use super::step::{Flow, NextStep, end};
 use super::unit::UnitContext;

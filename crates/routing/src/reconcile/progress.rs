@@ -9,10 +9,8 @@ use model::dns::zone::{Zone, zone_of};
 use model::finding::Scope;
 
 use crate::dns::host_notices;
-use crate::index::last_sync::AccountZones;
-use crate::index::tunnels::ManagedTunnel;
 use crate::index::view::RoutingView;
-use crate::index::{Index, TunnelSource};
+use crate::index::{AccountZones, Index, ManagedTunnel, TunnelSource};
 use crate::types::events::is_about_standby;
 use crate::types::{Exposed, Notice, RouteState, Severity};
 

@@ -7,17 +7,16 @@ use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use kinds::Resource;
 use model::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, POLL_INTERVAL_MAX};
-use model::next_check::NextCheck;
-use model::{Outcome, Reply, RouteKey, Source, gitops};
+use model::{NextCheck, Outcome, Reply, RouteKey, Source, gitops};
 
 use super::acts::{address, finalizer};
 use super::events::regarding;
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, remains};
-use crate::index::Index;
 use crate::index::last_sync::{AddressWrites, Reported};
-use crate::index::view::{Routed, RoutingView};
+use crate::index::view::RoutingView;
+use crate::index::{Index, Routed};
 use crate::source::RouteSource;
 use crate::types::{Exposed, Moment, Notice, RouteState, is_observed};
 

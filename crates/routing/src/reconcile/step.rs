@@ -1,7 +1,6 @@
 //! Defines the steps that a reconcile asks the operator to perform.
 
-use model::next_check::NextCheck;
-use model::{Act, Outcome};
+use model::{Act, NextCheck, Outcome};
 
 use super::error::ReconcileError;
 use super::observed::Query;

@@ -15,21 +15,18 @@ use kinds::listing::abridged;
 use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::names::{DEFAULT_TUNNEL, TUNNEL_TAKEN};
 use model::limits::NAMES_SHOWN;
-use model::next_check::NextCheck;
-use model::{Act, Lookup, Request, holder};
+use model::{Act, Lookup, NextCheck, Request, holder};
 use serde_json::Value;
 
 use super::step::{Flow, end, send};
 use super::unit::UnitContext;
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, acts};
-use crate::index::TunnelSource;
-use crate::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::index::view::RoutingView;
+use crate::index::{OwnedTunnel, TunnelOwnership, TunnelSource};
 use crate::tunnel::dot_segments::is_guard;
 use crate::tunnel::live::LiveRule;
 use crate::tunnel::rules::summary;
-use crate::types::notice::Notice;
-use crate::types::{NOT_FOUND, forwards, recorded_tunnels};
+use crate::types::{NOT_FOUND, Notice, forwards, recorded_tunnels};
 
 /// Describes the write of the annotation in an error message.
 pub(super) const RECORDING: &str = "record the tunnel's ownership";

@@ -11,8 +11,7 @@ use kinds::Key;
 use kinds::names::routing::TUNNEL_KIND;
 use model::dns::{ZoneInfo, parse_records};
 use model::limits::{POLL_INTERVAL_MAX, READS_MAY_LAG};
-use model::next_check::NextCheck;
-use model::{Outcome, Reply};
+use model::{NextCheck, Outcome, Reply};
 use serde_json::Value;
 
 use super::previous_tunnels::{self, is_tunnel_id, why_cloudflared_stays};
@@ -21,8 +20,7 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, takeover};
 use crate::dns::desired::TunnelName;
 use crate::dns::proves_ownership;
-use crate::index::TunnelSource;
-use crate::index::last_sync::TunnelOwnership;
+use crate::index::{TunnelOwnership, TunnelSource};
 use crate::tunnel::audit::creation;
 use crate::types::recorded_tunnels::{RecordedDefault, rename_warning};
 

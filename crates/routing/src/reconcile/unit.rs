@@ -5,10 +5,8 @@ use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use model::audit::ChangeRecord;
 use model::limits::{CATCH_UP_DELAY, PREDECESSOR_RECHECK};
-use model::next_check::NextCheck;
 use model::resources::Resources;
-use model::unit::Projection;
-use model::{Event, MemberId, Outcome};
+use model::{Event, MemberId, NextCheck, Outcome, Projection};
 
 use super::error::ReconcileError;
 use super::observed::{Answers, ClusterQuery};

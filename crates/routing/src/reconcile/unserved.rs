@@ -12,9 +12,9 @@ use model::finding::{Impact, Step, is_unwritten};
 use model::limits::{NAMES_SHOWN, NOTE_BYTES_MAX};
 use model::{Event, RouteKey};
 
-use crate::index::Index;
-use crate::index::view::{Routed, RoutingView};
-use crate::tunnel::rules::Rule;
+use crate::index::view::RoutingView;
+use crate::index::{Index, Routed};
+use crate::tunnel::rule::Rule;
 use crate::types::NOT_FOUND;
 use crate::types::notice::name_hosts;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use cf_api::budget::Class;
+use model::NextCheck;
 use model::dns::ZoneInfo;
 use model::dns::zone::zone_of;
 use model::limits::POLL_INTERVAL_MAX;
-use model::next_check::NextCheck;
 
 use super::step::{Flow, NextStep, end};
 use super::unit::{Unit, UnitContext};

@@ -13,16 +13,14 @@ use model::finding::Scope;
 use model::path::Path;
 use model::protective::{entries, letters, name_of, resembles};
 
+use super::Topology;
 use super::interface::Inputs;
-use super::{Topology, login};
+use super::login::{self, MISTAKE};
 use crate::types::access::unmet_warning;
 use crate::types::{
     Access, Application, DefaultBackend, Exposed, Notice, OriginSettings, Required, Requirement, RouteState,
     Severity, TokenCheck, UNAVAILABLE, Watched,
 };
-
-/// Holds the description of a misspelled annotation in kflare's copy of a route. No real key can contain a space.
-pub(super) const MISTAKE: &str = "access mistake";
 
 /// Whether a key was meant to be one of kflare's for Access. Other tools have longer names below Cloudflare's domains.
 pub(super) fn is_attempt(key: &str) -> bool {

@@ -14,6 +14,7 @@ use model::protective::on_class;
 use model::unknown_annotation::{self, UnknownAnnotation};
 
 use super::{RouteSource, access, foreign};
+use crate::source::login::MISTAKE;
 use crate::types::{
     Exposed, ExposureContext, ExternalTargets, HoldReason, Notice, Options, OriginSettings, RecordAttributes,
     RouteState, Severity, is_frozen, key, protection,
@@ -292,7 +293,7 @@ fn checked<'m>(
 pub(super) fn is_relevant(key: &str) -> bool {
     key.starts_with(protection::WARNING)
         || key.starts_with(protection::IGNORED)
-        || key == access::MISTAKE
+        || key == MISTAKE
         || key == super::restriction::ADDED
         || unknown_annotation::has_known_prefix(key, known_with_strrl_prefix())
 }

@@ -11,7 +11,7 @@ use kinds::names::{ACCESS, LOGIN, ingress as key};
 use kinds::resource::Meta;
 
 use super::snippet;
-use crate::types::options::Options;
+use crate::types::Options;
 
 /// The annotation prefixes of ingress-nginx. Old versions used the second, as do Traefik 1 and HAProxy.
 const NGINX: [&str; 2] = ["nginx.ingress.kubernetes.io/", "ingress.kubernetes.io/"];

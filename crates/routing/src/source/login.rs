@@ -9,7 +9,6 @@ use model::dns::host::is_dns_name;
 use model::limits::{LOGIN_ADDRESSES_MAX, LOGIN_MISTAKES_MAX, LOGIN_POLICIES_MAX, LOST_NAME_BYTES_MAX};
 use model::{mail_providers, shortened};
 
-use super::access::MISTAKE;
 use crate::types::RouteIdentity;
 use crate::types::login::{Admitted, LoginRequest};
 
@@ -121,6 +120,9 @@ fn add_policy(admitted: &mut Admitted, item: &str) -> Result<(), String> {
     admitted.policies.insert(key);
     Ok(())
 }
+
+/// Holds the description of a misspelled annotation in kflare's copy of a route. No real key can contain a space.
+pub(super) const MISTAKE: &str = "access mistake";
 
 #[cfg(test)]
 mod tests {

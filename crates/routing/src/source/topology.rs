@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
-use super::gateway::publishers::RouteFilters;
+use super::gateway::route_filters::RouteFilters;
 use crate::types::{Application, Objects, SourceSettings, WatchScope, Watched};
 
 /// The classes, Gateways, grants and Namespaces of the cluster.

@@ -15,7 +15,7 @@ use super::dot_segments::BAD_REQUEST;
 use super::live::{LiveRule, RuleOfPath};
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::LastRule;
-use super::rules::{Assembled, Rule, Source};
+use super::rule::{Assembled, Rule, Source};
 use crate::source::gateway::objects::GATEWAY;
 use crate::types::access::unprotected_warning;
 use crate::types::{

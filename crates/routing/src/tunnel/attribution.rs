@@ -10,11 +10,11 @@ use jiff::Timestamp;
 use kinds::Key;
 use serde_json::Value;
 
-use super::live::{LiveRule, RuleOfPath};
-use super::retained::may_be_of;
+use super::live::{LiveRule, RuleOfPath, Target, namespace_of, target};
 use crate::source::DEFAULT_SOURCE;
 use crate::types::{
-    Exposed, ExternalTargets, HoldReason, KnownRules, RouteIdentity, RouteState, RuleId, forwards,
+    Exposed, ExternalTargets, FAILED, HoldReason, KnownRules, Reach, RouteIdentity, RouteState, RuleId,
+    forwards,
 };
 
 pub(crate) fn id(rule: &LiveRule<'_>) -> RuleId {
@@ -86,4 +86,54 @@ pub(crate) fn placeholder(key: Key, mut rules: KnownRules, served: &KnownRules) 
         known_rules: Some(Arc::new(rules)),
         ..Exposed::unknown(route, RouteState::Held(HoldReason::Unwatched))
     })
+}
+
+/// Whether the rule may belong to this route. If the origins of a held route are unknown, a rule to any hostname
+/// outside the cluster may belong to it, provided that the route may list the rule's host.
+pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
+    if exposed.is_held() && !exposed.may_keep(rule.host) {
+        return false;
+    }
+    if let Some(is_its) = is_of(rule, exposed) {
+        return is_its;
+    }
+    let is_at_host = || may_name(exposed, rule.host);
+    let leads_to =
+        |name: &str| rule.service.split_once("://").is_some_and(|(_, rest)| rest.starts_with(name));
+    match &exposed.reach {
+        Reach::Granted(_) if rule.service == FAILED => return is_at_host(),
+        Reach::Granted(all) => {
+            let mut there =
+                all.iter().filter(|key| namespace_of(rule.service, cluster_domain) == Some(&key.namespace));
+            let is_its = is_at_host() || exposed.named().iter().any(|one| one.service == rule.service);
+            if is_its && there.any(|key| key.name.is_empty() || leads_to(&format!("{}.", key.name))) {
+                return true;
+            }
+        }
+        // A host whose route is gone stays only while the Gateway is paused.
+        Reach::Address => {
+            let is_paused = exposed.standing == RouteState::Held(HoldReason::Paused);
+            return exposed.named().iter().any(|one| rule.is_by(one))
+                || is_paused
+                    && matches!(&exposed.outside, ExternalTargets::Names(all) if all.iter().any(|name| leads_to(&format!("{name}:"))));
+        }
+        Reach::Namespace => {}
+    }
+    match target(rule.service, cluster_domain) {
+        Target::Namespace(namespace) => namespace == exposed.route.key.namespace,
+        Target::Name(name) => match &exposed.outside {
+            ExternalTargets::Names(names) => names.iter().any(|it| it == name),
+            ExternalTargets::Unknown => exposed.is_held() && may_name(exposed, rule.host),
+        },
+        Target::Nowhere503 if rule.is_last() => exposed.catch_all.is_some(),
+        Target::Nowhere503 => exposed.named().iter().any(|exposure| rule.is_of(exposure)),
+        Target::Other => false,
+    }
+}
+
+pub(super) fn may_name(exposed: &Exposed, host: Option<&str>) -> bool {
+    match (&exposed.hosts, host) {
+        (Some(hosts), Some(host)) => hosts.contains(host),
+        _ => true,
+    }
 }

@@ -13,7 +13,7 @@ use model::{Outcome, RouteKey};
 use serde_json::{Value, json};
 
 use super::change::{differing, fields};
-use super::rules::Rule;
+use super::rule::Rule;
 use crate::dns::desired::TunnelName;
 use crate::source::subject;
 use crate::types::{Exposed, NOT_FOUND};

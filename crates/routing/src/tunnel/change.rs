@@ -14,7 +14,8 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::live::LiveRule;
-use super::rules::{Rule, live_rules};
+use super::rule::Rule;
+use super::rules::live_rules;
 use crate::types::{Exposed, NOT_FOUND};
 
 /// The planned change to the configuration of a tunnel.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::dns::host::covering;
 use serde_json::Value;
 
-use super::rules::{Rule, Source};
+use super::rule::{Rule, Source};
 use crate::types::forwards;
 
 /// Whose requests a rule passes on.

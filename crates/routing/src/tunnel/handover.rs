@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::dot_segments;
 use super::live::{LiveRule, Url};
-use super::rules::{Rule, Source};
+use super::rule::{Rule, Source};
 use crate::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::types::{Exposed, Exposure, NOT_FOUND, RouteIdentity, UNAVAILABLE};
 

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::dot_segments;
 use super::live::{LiveRule, RuleOfPath, namespace_of};
-use super::rules::{Rule, Source};
+use super::rule::{Rule, Source};
 use crate::types::{Exposed, Exposure, NOT_FOUND};
 
 /// A path that a tunnel serves for a namespace.

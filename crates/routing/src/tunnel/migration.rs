@@ -11,7 +11,7 @@ use model::path::{PathKind, matches_all};
 use serde_json::Value;
 
 use super::live::LiveRule;
-use crate::tunnel::rules::{Rule, Source};
+use crate::tunnel::rule::{Rule, Source};
 use crate::types::{Exposed, Exposure, KnownRules, NOT_FOUND};
 
 /// A change in routing that needs no change to a manifest, with the way to keep the old behaviour.

@@ -16,6 +16,7 @@ pub mod migration;
 pub mod opened;
 pub(crate) mod order;
 pub(crate) mod retained;
+pub mod rule;
 pub mod rules;
 pub(crate) mod shared;
 pub mod ungranted;

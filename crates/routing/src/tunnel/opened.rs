@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::dot_segments::{BAD_REQUEST, is_guard};
 use super::live::LiveRule;
-use super::rules::Rule;
+use super::rule::Rule;
 use crate::types::forwards;
 
 /// The host, path expression and service of a rule that is protected.

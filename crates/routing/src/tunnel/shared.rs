@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use super::attribution::OF_OTHER_CLUSTERS;
 use super::live::LiveRule;
 use super::order::SortKey;
-use super::rules::{Rule, Source};
+use super::rule::{Rule, Source};
 use crate::types::{Notice, Severity, UNAVAILABLE, forwards};
 
 /// The host and path of a rule.

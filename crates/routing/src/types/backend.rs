@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use kinds::table::Scope;
 use kinds::{Key, Resource};
+use model::Lookup;
 use model::dns::host::is_dns_name;
-use model::snapshot::Lookup;
 use serde::Deserialize;
 use serde_json::Value;
 

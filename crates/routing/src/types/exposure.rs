@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
-use jiff::Timestamp;
 use kinds::{Key, Reason, names};
 use model::RouteKey;
 use model::dns::host::covers;
@@ -15,7 +14,6 @@ use model::dns::tunnel_target;
 use model::finding::Scope;
 use model::path::Compiles;
 
-use super::access::Access;
 use super::backend::{Origin, Permission, Services};
 use super::https::HttpsRequest;
 use super::marks::MarkRules;
@@ -23,7 +21,9 @@ use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
 use super::path_report::PathReport;
 use super::restrictions::{Restrictions, Ungranted};
+use super::route_identity::RouteIdentity;
 use super::served_path::Exposure;
+use super::token_check::Access;
 use crate::connector::ConnectorConfig;
 
 /// The inputs for resolving a route, other than the route itself.
@@ -39,17 +39,6 @@ pub struct ExposureContext<'a> {
     pub may_reach: &'a dyn Fn(&str, &str) -> Permission,
     /// The settings of cloudflared, if kflare runs it.
     pub connector: Option<&'a ConnectorConfig>,
-}
-
-/// Identifies a route. Sorts in the order in which routes win a conflict: oldest first, and canaries last.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct RouteIdentity {
-    /// Whether the route is annotated as a canary.
-    pub is_canary: bool,
-    /// The creation time of the route.
-    pub created: Timestamp,
-    /// The kind, namespace and name.
-    pub key: RouteKey,
 }
 
 /// Determines whether the rules and DNS records of a route are applied, deleted or left unchanged.

@@ -12,7 +12,7 @@ use kinds::{Key, Reason, Resource};
 use model::RouteKey;
 use serde_json::Value;
 
-use super::exposure::RouteIdentity;
+use super::route_identity::RouteIdentity;
 
 /// The valid items of the annotation. Routes agree if theirs are equal.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -20,8 +20,10 @@ mod path_report;
 pub(crate) mod protection;
 pub mod recorded_tunnels;
 mod restrictions;
+pub(crate) mod route_identity;
 mod served_path;
 pub mod sources;
+pub(crate) mod token_check;
 pub mod wakes;
 pub mod watched;
 
@@ -30,23 +32,23 @@ pub use model::path::{Matching, Path, PathKind, matches_all};
 pub use model::resources::{Resources, account_kind, zone_kind};
 
 pub use self::access::forwards;
-pub(crate) use self::access::{Access, Application, Refusal, Required, Requirement, TokenCheck, warning};
+pub(crate) use self::access::{Application, Required, Requirement, warning};
 pub use self::attributes::RecordAttributes;
 pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
 pub use self::backend::{FAILED, NOT_FOUND, Permission, SERVICE, Services, UNAVAILABLE, Unavailable};
 pub use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
-pub use self::exposure::{
-    DefaultBackend, Exposed, ExposureContext, ExternalTargets, HoldReason, RouteIdentity, RouteState,
-};
+pub use self::exposure::{DefaultBackend, Exposed, ExposureContext, ExternalTargets, HoldReason, RouteState};
 pub(crate) use self::exposure::{KnownRules, Reach, RuleId};
 pub use self::notice::{Notice, Severity};
 pub(crate) use self::options::{OptOut, Options, OriginSettings};
 pub use self::path_report::{PathOutcome, PathReport};
 pub(crate) use self::protection::{is_frozen, is_observed};
 pub use self::restrictions::{Ungranted, Unshared};
+pub use self::route_identity::RouteIdentity;
 pub(crate) use self::served_path::Precedence;
 pub use self::served_path::{Behind, Closure, Exposure};
 pub use self::sources::{ANY_ROUTE, ANY_ROUTES};
 pub(crate) use self::sources::{CLASS, CLASSES, SourceSettings, key};
+pub(crate) use self::token_check::{Access, Refusal, TokenCheck};
 pub use self::wakes::{Moment, Wakes};
 pub use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};

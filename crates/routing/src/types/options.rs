@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::access::TokenCheck;
+use super::token_check::TokenCheck;
 use crate::types::RecordAttributes;
 
 /// The `originRequest` settings of a tunnel rule. Unset fields are not sent to Cloudflare.

@@ -7,8 +7,8 @@ use kinds::Key;
 
 use crate::checked::{ACTIVE, Checked, Findings, HostCheck, PAUSED, TunnelState};
 use crate::facts::{Facts, Zone, ZoneState};
-use crate::result::Health;
 use crate::site_addresses::ReadAt;
+use crate::state::Health;
 use crate::tunnel::deleted_tunnel;
 
 pub(super) fn add(facts: &mut Facts, check: Arc<Checked>) {

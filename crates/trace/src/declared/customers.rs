@@ -9,7 +9,7 @@ use super::directory::Resources;
 use crate::custom_hostname::Customer;
 use crate::facts::{Facts, push};
 use crate::resource::Details;
-use crate::result::Health;
+use crate::state::Health;
 
 /// Also counts each origin as an alias, which needs no rule of its own.
 pub(super) fn add(facts: &mut Facts, all: &Resources<'_>) {

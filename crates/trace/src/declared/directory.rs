@@ -10,7 +10,7 @@ use crate::access_rules::Reference;
 use crate::health::{Problem, Standing};
 use crate::policies::{Directory, Known};
 use crate::resource::{Details, ResourceFacts};
-use crate::result::Health;
+use crate::state::Health;
 
 /// The number of references that are followed to the cause of a failure. Access groups can form a cycle.
 const CAUSES_MAX: usize = 8;

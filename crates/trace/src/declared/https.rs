@@ -5,7 +5,7 @@ use model::finding::Step;
 use routing::types::Exposed;
 
 use crate::facts::Facts;
-use crate::result::{Health, State};
+use crate::state::{Health, State};
 
 pub(super) fn add(facts: &mut Facts, route: &Exposed) {
     for host in route.https.iter().flat_map(|request| &request.hosts) {

@@ -8,7 +8,8 @@ use model::published::{HostProblem, PublishedHost, WhyKept};
 use super::directory::Resources;
 use crate::facts::{Facts, Publication, push};
 use crate::health::Standing;
-use crate::result::{Health, Link, State};
+use crate::link::Link;
+use crate::state::{Health, State};
 
 pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, publisher: &Key, hosts: &[PublishedHost]) {
     let Some(resource) = all.named(PUBLISHER_KIND, publisher) else { return };

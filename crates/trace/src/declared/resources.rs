@@ -20,11 +20,12 @@ use crate::access_rules::Reference;
 use crate::balancer::add_pool;
 use crate::facts::{self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push};
 use crate::gate::{Gate, Guard};
+use crate::link::Link;
 use crate::policies::{self, Listed};
 use crate::resource::{self, Details, PoolOrigin, ResourceFacts, SiteRef, Target};
-use crate::result::{Health, Link, State};
 use crate::rule::{Asks, Rule, Unserved};
 use crate::services::Backend;
+use crate::state::{Health, State};
 
 pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
     for resource in all.iter() {

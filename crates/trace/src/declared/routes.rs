@@ -23,8 +23,9 @@ use super::rules::{self, Withheld, add_notices};
 use super::{https, refusals, unserved};
 use crate::facts::{self, Connector, Facts, HostRoute, Route, push};
 use crate::health::NOT_RECONCILED;
+use crate::link::Link;
 use crate::resource::Details;
-use crate::result::{Health, Link, State};
+use crate::state::{Health, State};
 use crate::warnings::Warning;
 
 /// The routes of a cluster.

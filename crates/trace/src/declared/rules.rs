@@ -8,15 +8,15 @@ use model::RouteKey;
 use model::finding::Finding;
 use model::path::{Path, matches_all};
 use routing::index::TunnelSource;
-use routing::tunnel::rules::{self, assemble};
+use routing::tunnel::rules::assemble;
 use routing::types::{Behind, Closure, Exposed, FAILED, Notice, PathOutcome, forwards};
 use serde_json::Value;
 
 use crate::facts::{Facts, push};
 use crate::resource::WrittenRule;
-use crate::result::{Health, State};
 use crate::rule::{Closed, Doubt, Rule, RuleWarnings};
 use crate::services::Backend;
+use crate::state::{Health, State};
 use crate::warnings::Warning;
 
 /// For each route, the hosts, or all for `None`, whose new paths return 503, each with its Warning.
@@ -94,7 +94,13 @@ impl<'e> Explainer<'e> {
         explainer
     }
 
-    fn rule(&self, facts: &Facts, tunnel: &TunnelSource, position: usize, assembled: &rules::Rule) -> Rule {
+    fn rule(
+        &self,
+        facts: &Facts,
+        tunnel: &TunnelSource,
+        position: usize,
+        assembled: &routing::tunnel::rule::Rule,
+    ) -> Rule {
         let (host, origin) = (assembled.host.as_deref(), assembled.origin.as_ref());
         let WrittenRule { host, path, service, audiences, .. } = WrittenRule::new(
             host.unwrap_or_default(),
@@ -132,7 +138,7 @@ impl<'e> Explainer<'e> {
     }
 
     /// Judges a rule that is closed for another controller's route. Its host is not down while any other path is served.
-    fn closed(&self, closure: &Closure, rule: &rules::Rule) -> Health {
+    fn closed(&self, closure: &Closure, rule: &routing::tunnel::rule::Rule) -> Health {
         match closure {
             Closure::Unpublished(why) => State::Ok.because(why),
             Closure::Restricted(warning)

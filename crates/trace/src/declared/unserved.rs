@@ -17,8 +17,9 @@ use serde_json::Value;
 
 use crate::facts::{Facts, NAMESPACE, PublishedRoute, push};
 use crate::health::worded;
-use crate::result::{Health, Link, State};
+use crate::link::Link;
 use crate::rule::{Asks, Unserved};
+use crate::state::{Health, State};
 
 /// What routing has made of each route. An HTTPRoute has one result for each of its tunnels.
 pub(super) type Resolved<'v> = BTreeMap<MemberId, Vec<&'v Exposed>>;

@@ -8,9 +8,9 @@ use model::MemberId;
 use model::finding::{Impact, Scope, Step};
 
 use crate::facts::{Facts, HostFacts};
-use crate::result::{Health, State};
 use crate::rule::{Closed, Rule};
 use crate::services::Backend;
+use crate::state::{Health, State};
 use crate::warnings::Warning;
 
 /// The steps at which a Warning says that a rule answers with an error.

@@ -10,8 +10,9 @@ use routing::index::TunnelSource;
 use super::state::{Destination, Live, Resolved, Zone, tunnel_of};
 use crate::aliases::Endless;
 use crate::facts::{self, Facts, ZoneState, foreign_tunnel, is_foreign};
+use crate::link::{Link, Repair};
 use crate::resource::{Balancer, PoolOrigin};
-use crate::result::{Health, Link, Repair, State};
+use crate::state::{Health, State};
 use crate::way::{Instead, Through, Way};
 use crate::{balancer, dns, zone};
 

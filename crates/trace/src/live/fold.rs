@@ -30,8 +30,9 @@ use crate::facts::{self, ANY, Application, ZoneState, push};
 use crate::gate::{Gate, Guard};
 use crate::policies::{Admission, Group, Known, Listed, Policies, Policy, admission, session};
 use crate::resource::{Balancer, Pool, PoolOrigin, WrittenRule};
-use crate::result::{Access, Health};
+use crate::result::Access;
 use crate::site::Product;
+use crate::state::Health;
 
 /// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
 const PROTECTING: [&str; 5] = ["", "self_hosted", "ssh", "vnc", "rdp"];

@@ -7,9 +7,11 @@ use model::finding::{Entry, Step};
 use super::state::AccessSettings;
 use crate::address::{self, Address};
 use crate::facts::{Application, Facts};
+use crate::link::{Link, Repair};
 use crate::login::{self, Context, Login};
 use crate::people::People;
-use crate::result::{Access, Health, Link, Repair, State};
+use crate::result::Access;
+use crate::state::{Health, State};
 
 /// What Cloudflare has for one request, besides its [`Context`].
 #[derive(Clone, Copy)]

@@ -12,12 +12,13 @@ use routing::types::forwards;
 
 use super::state::{Live, TunnelStatus};
 use crate::facts::{Facts, is_foreign};
+use crate::link::Link;
 use crate::matcher::Matcher;
 use crate::request::{DeclaredRules, Request};
 use crate::resource::WrittenRule;
-use crate::result::{Health, Link, State};
 use crate::rule::{Closed, Rule};
 use crate::services::Backend;
+use crate::state::{Health, State};
 use crate::tunnel::{self, NO_CONNECTION};
 
 /// What a tunnel in Cloudflare does with a request.

@@ -14,9 +14,10 @@ use super::place::{Place, UNNAMED};
 use crate::end::{End, MatchedRule};
 use crate::facts::{Facts, PublishedRoute, is_foreign};
 use crate::follow::Follower;
+use crate::link::Link;
 use crate::live::Live;
 use crate::live::planned::Resolution;
-use crate::result::{Access, Link, Outcome, Trace};
+use crate::result::{Access, Outcome, Trace};
 use crate::rule::{Asks, Rule, Unserved};
 use crate::services::Backend;
 

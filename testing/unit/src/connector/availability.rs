@@ -43,8 +43,8 @@ fn the_warning_quotes_the_most_specific_cause() {
         Cluster::empty(),
     ]
     .map(|mut cluster| {
-        if cluster.standing.deployments == model::Lookup::Missing {
-            cluster.standing.deployments = model::Lookup::Found(Vec::new());
+        if cluster.standing.deployments == model::observed::Lookup::Missing {
+            cluster.standing.deployments = model::observed::Lookup::Found(Vec::new());
         }
         warning(&cluster, Pods::Run).unwrap() + "\n"
     });
@@ -80,7 +80,9 @@ fn in_the_sandbox_a_pod_that_exists_is_enough() {
 #[test]
 fn other_deployments_in_the_namespace_do_not_count() {
     let mut cluster = Cluster::is_in_sync(&flags());
-    let model::Lookup::Found(all) = &mut cluster.standing.deployments else { panic!("no Deployment") };
+    let model::observed::Lookup::Found(all) = &mut cluster.standing.deployments else {
+        panic!("no Deployment")
+    };
     all.insert(0, json!({ "metadata": { "name": "kflare" }, "status": { "availableReplicas": 1 } }));
     let mut availability = Availability::default();
     let mut at = |now| availability.observe(&flags().location, &cluster.standing, Pods::Run, None, now);

@@ -4,7 +4,7 @@
 
 use kinds::Key;
 use kinds::names::connector as key;
-use model::snapshot::Lookup;
+use model::Lookup;
 use routing::connector::{
     Apply, Contention, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner, Removal,
     Replicas, Settings, Step, Target, TokenHash, decide, remove,

@@ -1,7 +1,7 @@
 //! Tests connector planning with malformed objects and customization files. It must not panic or write to objects that
 //! kflare does not manage.
 
-use model::snapshot::Lookup;
+use model::Lookup;
 use proptest::prelude::*;
 use routing::connector::{
     Contention, Customization, Decision, LiveObjects, LiveSecret, Removal, Step, decide, predecessor, remove,

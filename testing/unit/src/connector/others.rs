@@ -116,7 +116,7 @@ fn the_backoff_delays_no_other_write() {
     let mut contested = Contested::new();
     let applies: Vec<usize> = (0..4).map(|_| contested.round(Duration::ZERO, "first")).collect();
     assert_eq!(applies, [1, 1, 1, 0]);
-    contested.cluster.standing.budget = model::Lookup::Missing;
+    contested.cluster.standing.budget = model::observed::Lookup::Missing;
     assert_eq!(contested.round(Duration::ZERO, "first"), 1, "the budget");
     contested.cluster.deployment()["spec"]["minReadySeconds"] = json!(1);
     assert_eq!(contested.round(Duration::ZERO, "first"), 1, "a manual edit of another field");

@@ -1,7 +1,7 @@
 //! Table-driven tests of the connector steps planned for given live objects and settings.
 
 use expect_test::{Expect, expect, expect_file};
-use model::snapshot::Lookup;
+use model::Lookup;
 use routing::connector::{
     Contention, Decision, Hold, LiveObjects, LiveSecret, Location, Owner, Replicas, Settings, Step, Target,
     TokenHash, decide, predecessor,

@@ -5,7 +5,7 @@
 //! concrete values.
 
 use expect_test::expect_file;
-use model::snapshot::Lookup;
+use model::Lookup;
 use routing::connector::{Customization, LiveObjects, LiveSecret, Location, Replicas, Settings};
 use serde::Deserialize;
 use serde_json::Value;

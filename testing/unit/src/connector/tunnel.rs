@@ -1,7 +1,7 @@
 //! Tests for a Tunnel resource's connector: its PodDisruptionBudget, conflicts with existing objects, and removal.
 
 use expect_test::expect;
-use model::snapshot::Lookup;
+use model::Lookup;
 use routing::connector::{Contention, Decision, Target, decide, remove};
 use serde_json::{Value, json};
 

@@ -4,8 +4,9 @@ use std::fmt::Write as _;
 
 use expect_test::expect;
 use routing::tunnel::handover::RetainedRules;
+use routing::tunnel::rule::{Rule, Source};
 use routing::tunnel::rules::{self, assemble};
-use routing::types::notice::Notice;
+use routing::types::Notice;
 use serde_json::Value;
 
 use super::harness::World;
@@ -22,8 +23,8 @@ fn outcome(annotations: &str) -> String {
     let first = assemble(&exposed, &[], &RetainedRules::new(), "cluster.local")
         .rules
         .iter()
-        .find(|rule| rule.source != rules::Source::Guard)
-        .map(rules::Rule::to_json);
+        .find(|rule| rule.source != Source::Guard)
+        .map(Rule::to_json);
     let mut rule = first.unwrap_or_default();
     let service = rule["service"].as_str().unwrap().replace("web-a.apps.svc.cluster.local:80", "");
     let path = rule.get("path").and_then(Value::as_str).unwrap_or("-").to_owned();

@@ -2,7 +2,8 @@
 
 use kinds::cloudflared::Configuration;
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rules::{Rule, assemble};
+use routing::tunnel::rule::Rule;
+use routing::tunnel::rules::assemble;
 use serde_json::{Value, json};
 
 use super::harness::World;

@@ -1,8 +1,8 @@
 //! Tests how the ingress class determines whether kflare serves an Ingress, and through which tunnel.
 
 use kinds::{Key, names};
+use routing::types::Selection;
 use routing::types::sources::SourceSettings;
-use routing::types::watched::Selection;
 use serde_json::{Value, json};
 
 use super::harness::select;

@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 use routing::source::ingress::INGRESS;
-use routing::types::notice::Notice;
+use routing::types::Notice;
 
 use super::harness::{World, check};
 

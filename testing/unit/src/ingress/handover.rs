@@ -7,7 +7,7 @@ use expect_test::{Expect, expect};
 use routing::dns::desired::{TunnelName, desired_hosts};
 use routing::tunnel::handover::{Handover, RetainedRules, RoutedRules, Tunnels, routed_rules};
 use routing::tunnel::rules::assemble;
-use routing::types::exposure::Exposed;
+use routing::types::Exposed;
 
 use super::harness::World;
 

@@ -5,9 +5,7 @@ use std::sync::Arc;
 use proptest::prelude::*;
 use routing::tunnel::handover::RetainedRules;
 use routing::tunnel::rules::assemble;
-use routing::types::PathOutcome;
-use routing::types::backend::Services;
-use routing::types::exposure::{Exposed, ExposureContext, HoldReason, RouteState};
+use routing::types::{Exposed, ExposureContext, HoldReason, PathOutcome, RouteState, Services};
 use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, service, told};

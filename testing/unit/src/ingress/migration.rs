@@ -3,7 +3,8 @@
 use expect_test::{Expect, expect};
 use routing::tunnel::handover::RetainedRules;
 use routing::tunnel::migration::routing_changes;
-use routing::tunnel::rules::{Rule, assemble};
+use routing::tunnel::rule::Rule;
+use routing::tunnel::rules::assemble;
 use serde_json::Value;
 
 use super::harness::World;

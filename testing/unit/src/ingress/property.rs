@@ -8,17 +8,17 @@ use std::sync::Arc;
 
 use kinds::Key;
 use kinds::cloudflared::Configuration;
+use model::Lookup;
 use model::dns::zone::Zone;
 use model::dns::{LiveRecord, RecordWrite, owner_record, tunnel_target};
-use model::snapshot::Lookup;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use routing::dns::desired::desired_hosts;
 use routing::dns::{LiveRecords, ZoneScope, plan_zone};
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rules::{Rule, assemble};
-use routing::types::backend::{NOT_FOUND, Services};
-use routing::types::exposure::{Exposed, ExposureContext};
+use routing::tunnel::rule::Rule;
+use routing::tunnel::rules::assemble;
+use routing::types::{Exposed, ExposureContext, NOT_FOUND, Services};
 use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, service};

@@ -3,8 +3,9 @@
 
 use expect_test::{Expect, expect};
 use routing::tunnel::handover::{RetainedRules, RoutedRules, routed_rules};
-use routing::tunnel::rules::{Rule, assemble, assemble_without_suspects};
-use routing::types::notice::Notice;
+use routing::tunnel::rule::Rule;
+use routing::tunnel::rules::{assemble, assemble_without_suspects};
+use routing::types::Notice;
 use serde_json::Value;
 
 use super::harness::{World, told};

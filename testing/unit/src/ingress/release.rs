@@ -223,8 +223,7 @@ ingresses: [{name: apps/web, rules: [{host: app.example.com, paths: [Prefix / sl
 #[test]
 fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
     use model::dns::HostOutcome;
-    use routing::types::backend::Services;
-    use routing::types::exposure::ExposureContext;
+    use routing::types::{ExposureContext, Services};
 
     use super::property::plan;
     use super::zone::apply;

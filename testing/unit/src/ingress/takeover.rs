@@ -7,18 +7,17 @@ use std::sync::Arc;
 
 use expect_test::expect_file;
 use kinds::Key;
+use model::Lookup;
 use model::dns::zone::Zone;
 use model::dns::{HostPlan, LiveRecord};
-use model::snapshot::Lookup;
 use routing::dns::desired::{TunnelName, desired_hosts};
 use routing::dns::{LiveRecords, ZoneScope, plan_zone};
 use routing::tunnel::change::{Change, NewConfig, change};
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rules::{Rule, assemble, live_rules};
-use routing::types::backend::Services;
+use routing::tunnel::rule::Rule;
+use routing::tunnel::rules::{assemble, live_rules};
 use routing::types::comment::Template;
-use routing::types::exposure::{Exposed, ExposureContext};
-use routing::types::watched::Selection;
+use routing::types::{Exposed, ExposureContext, Selection, Services};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -5,10 +5,11 @@ use cf_api::budget::Class;
 use cf_api::request::{Method, Request as Call};
 use jiff::Timestamp;
 use kinds::{Key, Resource};
-use model::act::{Act, CredId, FieldDiff, Outcome, Part, Patch, Proof, Reply, Request, Target, Write};
 use model::placeholder::{is_placeholder_id, placeholder_id};
-use model::snapshot::{Lookup, Member, Observed, SecretMetadata, Snapshot};
-use model::{MemberId, UnitKey};
+use model::{
+    Act, CredId, FieldDiff, Lookup, Member, MemberId, Observed, Outcome, Part, Patch, Proof, Reply, Request,
+    SecretMetadata, Snapshot, Target, UnitKey, Write,
+};
 use resources::predict::{self, KNOWN_AFTER_APPLY, predict, shown, shown_value};
 use serde_json::{Value, json};
 

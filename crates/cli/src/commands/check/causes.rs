@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
+use model::NEEDS_PERMISSION;
 use model::finding::{self, Impact, Remark};
-use model::message::NEEDS_PERMISSION;
 use model::policy::{BEFORE_RESUMING, is_paused};
+use routing::types::Watched;
 use routing::types::events::is_about_standby;
-use routing::types::watched::Watched;
 use trace::{Host, State, is_in_sync};
 
 use super::groups::Groups;

@@ -34,8 +34,7 @@ impl Check {
     pub(super) async fn hosts(&self, report: &Report, asks_cloudflare: bool) -> Hosts {
         let snapshot = &self.snapshot;
         // The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
-        let declared =
-            Declared { connections: report.connections.clone(), ..crate::diagnosis::declared(snapshot) };
+        let declared = Declared { connections: report.connections.clone(), ..diagnosis::declared(snapshot) };
         if !asks_cloudflare {
             return Hosts { compared: None, ..Hosts::without_cloudflare(declared) };
         }

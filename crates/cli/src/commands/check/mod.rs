@@ -42,7 +42,7 @@ use operator::telemetry::log;
 use operator::{Config, Transport};
 use routing::source::gateway::objects::GATEWAY;
 use routing::source::ingress::{INGRESS, INGRESS_CLASS};
-use routing::types::watched::Selection;
+use routing::types::Selection;
 use trace::EVENT;
 
 pub use self::arguments::CheckArguments;
@@ -264,7 +264,7 @@ impl Check {
     async fn own_hosts(&self, report: &mut Report) {
         let (snapshot, place) = (&self.snapshot, self.snapshot.own_place());
         let why = format!("not checked, because you may read only {place}");
-        let mut hosts = Hosts::without_cloudflare(crate::diagnosis::declared(snapshot));
+        let mut hosts = Hosts::without_cloudflare(diagnosis::declared(snapshot));
         if let Some(visits) = self.visits.as_ref().filter(|visits| !visits.hosts.is_empty()) {
             report.add(Verdict::Skipped, "Installation", why);
             // The namespace may have the previews of others too.

@@ -8,14 +8,15 @@ use kinds::json::as_items;
 use kinds::names::routing::{APPLICATION_KIND, GROUP_KIND, POLICY_KIND, POOL_KIND, RECORD_KIND, TUNNEL_KIND};
 use kinds::table::{GrantedOn, Permission, Permissions};
 use kinds::{Key, Kind, Resource, names};
+use model::Adoption;
 use model::message::listed;
-use model::policy::{Adoption, adoption, forbids_writes};
+use model::policy::{adoption, forbids_writes};
 use model::resources::account_kind;
 use resources::shape::inventory::children;
 use routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
 use routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use routing::source::{RouteSource, Topology};
-use routing::types::watched::Selection;
+use routing::types::Selection;
 use serde_json::{Value, json};
 
 use super::report::FORMAT_VERSION;

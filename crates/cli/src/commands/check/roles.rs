@@ -118,7 +118,7 @@ struct Right {
 /// The group and plural of each kind whose objects a DNSPublisher or a DNSRecord reads.
 fn source_kinds(resources: &Resources) -> BTreeSet<(&'static str, String)> {
     let used = resources.values().flat_map(|(kind, it)| sources::uses(kind, it));
-    used.filter_map(|it| sources::kind(it.0))
+    used.filter_map(|it| routing::publisher::source_kinds::kind(it.0))
         .map(|of| (of.api_version.rsplit_once('/').map_or("", |it| it.0), of.plural.to_lowercase()))
         .collect()
 }

@@ -12,7 +12,7 @@ use crate::diagnosis;
 use crate::output::shell::quoted;
 
 pub(super) fn check(report: &mut Report, snapshot: &Snapshot) {
-    let all = crate::diagnosis::declared(snapshot).routes.map(Routes::unshared).unwrap_or_default();
+    let all = diagnosis::declared(snapshot).routes.map(Routes::unshared).unwrap_or_default();
     for Unshared { holder, host, guest } in &all {
         // Each command replaces the annotation, so it has the present list and all guests of the holder.
         let object = snapshot.objects.get(&(holder.kind, holder.key()));

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use model::access::has_tenants;
 use model::message::listed;
+use model::namespace_lists::has_tenants;
 use model::resources::account_kind;
 
 use super::ZONE;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use model::snapshot::ReadFault;
+use model::ReadFault;
 use serde_json::{Value, json};
 
 use crate::output::{harmless, title};

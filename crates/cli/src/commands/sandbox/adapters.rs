@@ -32,7 +32,7 @@ pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>>
         let mut snapshot = Snapshot::read(&client, "", installation).await?.with_health(&client, "").await?;
         // In the sandbox, a Pod counts as running. A scenario may instead say that cloudflared cannot start.
         snapshot.is_sandbox = !cluster.options().pending;
-        let mut declared = crate::diagnosis::declared(&snapshot);
+        let mut declared = diagnosis::declared(&snapshot);
         declared.surroundings.is_sandbox = true;
         Ok(Verdicts::of_facts(declared.into_facts()))
     })

@@ -17,7 +17,7 @@ use operator::cache::scope::{self, Scope};
 use routing::connector::Target;
 use routing::source::gateway::objects::GATEWAY;
 use routing::source::ingress::{INGRESS, INGRESS_CLASS};
-use routing::types::watched::{Selection, Watched};
+use routing::types::{Selection, Watched};
 use serde_json::json;
 
 use super::ROUNDS_MAX;

@@ -32,7 +32,7 @@ use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
 use routing::index::TunnelSource;
 use routing::index::preview::{LiveState, Routes, TunnelRoutes};
-use routing::types::config::DefaultTunnelAccess;
+use routing::types::DefaultTunnelAccess;
 
 pub use self::arguments::UninstallArguments;
 use self::finalizers::Finalizers;

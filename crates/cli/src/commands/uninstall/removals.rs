@@ -11,8 +11,8 @@ use routing::index::preview::{Routes, TunnelRoutes};
 use routing::reconcile::acts::annotate_tunnel;
 use routing::source::ingress::INGRESS;
 use routing::tunnel::attribution::OF_OTHER_CLUSTERS;
-use routing::tunnel::rules::{Rule, Source};
-use routing::types::exposure::RouteState;
+use routing::tunnel::rule::{Rule, Source};
+use routing::types::RouteState;
 
 use crate::output::terminal;
 use crate::preview::leftovers::{Leftovers, shown};

@@ -16,7 +16,7 @@ use kinds::json::text;
 use kinds::names::API_VERSION;
 use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
 use kinds::table::Parents;
-use model::desired::Desired;
+use model::Desired;
 use serde_json::{Value, json};
 
 use self::summary::Summary;

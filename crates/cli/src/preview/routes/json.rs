@@ -4,7 +4,7 @@ use model::dns::{HostOutcome, HostPlan, RecordWrite};
 use resources::predict::{shown, shown_value};
 use routing::index::preview::TunnelRoutes;
 use routing::tunnel::opened::Opened;
-use routing::tunnel::rules::{Rule, Source};
+use routing::tunnel::rule::{Rule, Source};
 use serde_json::{Value, json};
 
 use super::urls::{NumberedRule, Served, UrlMatch};

@@ -1,6 +1,6 @@
 //! Parses the options of the `world` and `cluster` commands.
 
-use model::settings::Settings;
+use model::Settings;
 use model::trusted::TrustedNamespaces;
 use routing::types::HostOwnership;
 

@@ -5,7 +5,8 @@
 use cf_api::budget::Class;
 use cf_api::token::Secret;
 use kinds::{Key, Kind, Reason};
-use model::context::{account_of, usable};
+use model::access::account_of;
+use model::context::usable;
 use model::{CredId, Hold, Lookup, Member};
 use tokio::time::Instant;
 

@@ -11,8 +11,7 @@ use kinds::names::TOKEN_PROTECTION_FINALIZER;
 use kinds::table::{Lifecycle, Source};
 use kinds::upload::Data;
 use kube::{Api, Client};
-use model::MemberId;
-use model::snapshot::{Credential, Lookup, Member, Snapshot};
+use model::{Credential, Lookup, Member, MemberId, Snapshot};
 use routing::publisher::ConfigMaps;
 
 use crate::cache::object::{meta, token_place};

@@ -368,7 +368,7 @@ async fn credential_at(
     if let Some(token) = known.get(&cred) {
         return Some((Credential::Usable(cred.clone()), Some((cred, token.clone()))));
     }
-    let account = context::account_of(member).unwrap_or_default();
+    let account = model::access::account_of(member).unwrap_or_default();
     Some(credentials.token((key, entry), account, reads.get(key)?).await)
 }
 

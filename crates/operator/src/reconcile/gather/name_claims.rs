@@ -3,7 +3,7 @@
 
 use cf_api::budget::Class;
 use kinds::{Kind, Reason};
-use model::context::account_of;
+use model::access::account_of;
 use model::{Claim, Lookup, Member};
 
 use super::CacheView;

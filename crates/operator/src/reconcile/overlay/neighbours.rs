@@ -146,7 +146,7 @@ impl Inner {
     }
 
     /// Remembers a simulated create of an object that has a hostname.
-    pub(super) fn note_create(&mut self, member: &model::Member, id: &str, object: &Value) {
+    pub(super) fn note_create(&mut self, member: &model::member::Member, id: &str, object: &Value) {
         let parent = member.kind.parent().and_then(|it| member.references.get(it.field)?.found());
         if let Some(parent) =
             parent.filter(|parent| (member.kind.hooks.tenancy.host)(object, parent).is_some())

@@ -2,9 +2,8 @@
 
 use cf_api::error::ApiError;
 use kinds::Reason;
-use model::phase::{EntryPoint, ListedRule};
 use model::placeholder::is_placeholder_id;
-use model::{Act, MemberId, ReadResponse, Snapshot, UnitKey, Write};
+use model::{Act, EntryPoint, ListedRule, MemberId, ReadResponse, Snapshot, UnitKey, Write};
 use resources::shape::validation_request;
 use serde_json::Value;
 

@@ -10,14 +10,14 @@ use cf_api::error::Class;
 use jiff::Timestamp;
 use kinds::Kind;
 use kinds::names::ADOPTION_POLICY;
-use model::act::{Part, Patch, Target, Verb};
 use model::placeholder::placeholder_id;
 use model::{
-    Act, MemberId, Outcome, Projection, Read, ReadFault, ReadResponse, Reply, Request, Source, UnitKey, Write,
+    Act, MemberId, Outcome, Part, Patch, Projection, Read, ReadFault, ReadResponse, Reply, Request, Source,
+    Target, UnitKey, Verb, Write,
 };
 use resources::predict;
 use routing::source::unit_of;
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use serde_json::Value;
 
 use super::{Collection, Inner, SimulatedWrites, wire};

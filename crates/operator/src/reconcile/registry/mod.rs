@@ -17,9 +17,8 @@ use std::time::Duration;
 
 use cf_api::budget::Class;
 use model::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
-use model::next_check::NextCheck;
 use model::registry::{Cluster, Identity, Registry, RegistryRequest};
-use model::{MemberId, failover};
+use model::{MemberId, NextCheck, failover};
 use tokio::sync::{OnceCell, OwnedMutexGuard};
 use tokio::time::Instant;
 

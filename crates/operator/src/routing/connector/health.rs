@@ -9,7 +9,7 @@ use model::{Event, Lookup};
 use routing::connector::{Availability, Contention, Lag, LiveObjects, Location, Pods, Step, lag_warning};
 use routing::index::TunnelSource;
 use routing::reconcile::{Answers, Endpoint};
-use routing::types::notice::Notice;
+use routing::types::Notice;
 use tokio::time::Instant;
 
 use super::EventTarget;

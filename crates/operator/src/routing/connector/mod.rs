@@ -13,8 +13,7 @@ use kinds::names::routing::TUNNEL_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use model::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
-use model::next_check::NextCheck;
-use model::{Event, Lookup, MemberId, namespace_owner};
+use model::{Event, Lookup, MemberId, NextCheck, namespace_owner};
 use routing::connector::{
     ConnectorConfig, Decision, Hold, Location, Owner, Settings, Step, Target, TokenHash, decide, interim,
     predecessor, remove, stop,

@@ -18,7 +18,7 @@ use kube::runtime::watcher;
 use kube::{Api, Client, ResourceExt};
 use model::Source;
 use routing::source::gateway::objects::GRPC_ROUTE;
-use routing::types::watched::Watched;
+use routing::types::Watched;
 use tokio::time::Instant;
 use trace::ENDPOINT_SLICE;
 

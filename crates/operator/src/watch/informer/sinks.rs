@@ -10,7 +10,7 @@ use kube::core::PartialObjectMeta;
 use kube::runtime::watcher;
 use model::Source;
 use routing::publisher::sources::unlisted;
-use routing::types::watched::Watched;
+use routing::types::Watched;
 
 use super::{Sink, key_of};
 use crate::cache::object::{self, Object};

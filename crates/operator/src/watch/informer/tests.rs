@@ -66,7 +66,7 @@ impl Cluster {
         let state = self.shared.lock();
         let is_listed = !matches!(
             state.cache.get("Zone", &Key::new("default", "none")),
-            model::snapshot::Lookup::Unknown(_)
+            model::observed::Lookup::Unknown(_)
         );
         is_listed.then(|| state.cache.all("Zone").map(|member| member.key.name.to_string()).collect())
     }

@@ -2,13 +2,11 @@
 //! objects of other owners.
 
 use kinds::{Reason, names};
-use model::create_intent::CreateIntent;
 use model::dns::Action;
 use model::limits::POLL_INTERVAL_MIN;
 use model::registry::{self, Entry, Expiry, Query, Registry, RegistryRequest, Role, Situation};
 use model::request::full_key;
-use model::step::{ApplyTask, Step};
-use model::{Hold, Member, Write, policy};
+use model::{ApplyTask, CreateIntent, Hold, Member, Step, Write, policy};
 
 use super::lookup::{self, take_from};
 use super::standby;

@@ -2,12 +2,10 @@
 //! waits if that cluster may be lost.
 
 use kinds::{Kind, Reason, names};
-use model::create_intent::CreateIntent;
 use model::dns::{Action, Cause};
 use model::limits::{POLL_INTERVAL_MAX, POLL_INTERVAL_MIN};
 use model::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
-use model::step::Step;
-use model::{Event, Hold, KeptObject, Member, Obstacle};
+use model::{CreateIntent, Event, Hold, KeptObject, Member, Obstacle, Step};
 
 use super::lookup;
 use super::pointer::Pointer;

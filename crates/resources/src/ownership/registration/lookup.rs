@@ -5,13 +5,13 @@ use kinds::names;
 use model::dns::{self, Action, PermitRequest, Refusal, Writer};
 use model::registry::{Cluster, Entry, Expiry, Query, Reclaimable, Registry, Role};
 use model::request::reading_context;
-use model::{Member, access, context, policy};
+use model::{Member, context, namespace_lists, policy};
 
 /// Returns the owner in `kflare.dev/take-from`, if the member's namespace may use the account.
 pub(crate) fn take_from(member: &Member) -> Option<&str> {
     let owner = member.object.annotation(names::TAKE_FROM)?;
     let account = member.account.found()?;
-    access::lists(account, &member.object.metadata.namespace, &member.namespace).then_some(owner)
+    namespace_lists::lists(account, &member.object.metadata.namespace, &member.namespace).then_some(owner)
 }
 
 /// Returns the [`Entry::object`] for the member's object with this ID.

@@ -14,8 +14,7 @@ mod pointer;
 mod reclaim;
 mod standby;
 
-use model::Member;
-use model::snapshot::Credential;
+use model::{Credential, Member};
 
 pub(crate) use self::apply::guard;
 pub(crate) use self::deletion::{

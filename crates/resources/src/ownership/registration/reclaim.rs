@@ -13,8 +13,9 @@ use kinds::{Reason, names};
 use model::limits::POLL_INTERVAL_MIN;
 use model::registry::{Cluster, Registry, RegistryRequest};
 use model::request::{full_key, reading_context};
-use model::step::{ApplyTask, Step};
-use model::{CreateIntent, Event, Hold, Member, Snapshot, context, is_below, listed, policy};
+use model::{
+    ApplyTask, CreateIntent, Event, Hold, Member, Snapshot, Step, context, is_below, listed, policy,
+};
 use serde_json::Value;
 
 use super::lookup::{self, reclaimable};

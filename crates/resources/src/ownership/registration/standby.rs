@@ -8,8 +8,7 @@ use kinds::retry::Retry;
 use kinds::{Reason, names};
 use model::limits::PEER_CREATES_WITHIN;
 use model::registry::{Cluster, Registry, RegistryRequest, Relation, Situation};
-use model::step::{ApplyTask, Planned, Step};
-use model::{Hold, Member, Proof, Write, listed};
+use model::{ApplyTask, Hold, Member, Planned, Proof, Step, Write, listed};
 
 use super::lookup;
 

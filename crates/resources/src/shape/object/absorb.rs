@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use kinds::Reason;
 use kinds::table::Update;
-use model::progress::Memory;
 use model::{
-    Act, Hold, Member, Observed, Outcome, Part, Proof, Reply, Request, Snapshot, Write, batch, lag,
+    Act, Hold, Member, Memory, Observed, Outcome, Part, Proof, Reply, Request, Snapshot, Write, batch, lag,
     secret_input,
 };
 use serde_json::Value;

@@ -4,7 +4,7 @@
 use jiff::Timestamp;
 use kinds::table::{Contents, ContentsRead};
 use kinds::{Reason, names};
-use model::snapshot::SYNCED_HASH;
+use model::member::SYNCED_HASH;
 use model::{Hold, Member, Observed, Step, hold_from_fault, policy};
 use serde_json::Value;
 

@@ -14,11 +14,13 @@ use cf_api::request::Request;
 use jiff::Timestamp;
 use kinds::Kind;
 use kinds::hooks::access_application::ForeignAddresses;
-use model::create_intent::CreateIntent;
 use model::dns::neighbours::Dependents;
 use model::dns::parse_record;
 use model::request::{full_key, loose_key, reading_context};
-use model::{Act, Adoption, Member, Observed, Outcome, Snapshot, Write, context, followed, policy};
+use model::{
+    Act, Adoption, CreateIntent, Member, Observed, Outcome, Snapshot, Write, context, followed, parents,
+    policy,
+};
 use serde_json::Value;
 
 use super::need::needs_no_lookup;
@@ -196,7 +198,7 @@ impl List {
         }
         let all = self.rivals.get_or_init(|| {
             let texts = Vec::from_iter((0..self.items.len()).filter_map(|at| self.items.text(at)));
-            (kind.hooks.adoption.rivals)(&texts, &context::found_parents(member))
+            (kind.hooks.adoption.rivals)(&texts, &parents::found_parents(member))
         });
         let found = member.found.seen().into_iter().flatten().filter_map(|it| kind.id_of(it));
         let own = kind.external_id(object);

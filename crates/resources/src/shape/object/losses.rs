@@ -17,7 +17,7 @@ use model::{
 };
 use serde_json::Value;
 
-use super::delete::object_to_delete;
+use super::doomed::object_to_delete;
 use super::lost::{Losses, Lost, failed_reads, is_refusal, objection};
 use super::mentions::Mentions;
 use super::{left_behind, opening, protected_data};

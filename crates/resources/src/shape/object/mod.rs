@@ -10,6 +10,7 @@ mod covered;
 mod create;
 mod delete;
 mod displace;
+mod doomed;
 pub(super) mod entries;
 mod expiry;
 pub(crate) mod failover;

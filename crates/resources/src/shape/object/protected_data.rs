@@ -10,7 +10,7 @@ use model::{
 };
 
 use super::contents::{Doubt, Probe};
-use super::delete::object_to_delete;
+use super::doomed::object_to_delete;
 use super::lost::Lost;
 use crate::ownership::connector;
 

@@ -346,7 +346,7 @@ fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     if let Some(external) = delete::status_id_to_read(member) {
         return Need::Recorded(external.to_owned());
     }
-    let doomed = member.live.seen().and_then(|_| delete::object_to_delete(member));
+    let doomed = member.live.seen().and_then(|_| crate::shape::object::doomed::object_to_delete(member));
     let unproven = member.live.seen().filter(|live| doomed.is_some() && !hosts::is_own_list(member, live));
     if let Some(need) = unproven.and_then(|live| sub_resource::hosts_need(member, live)) {
         return need;

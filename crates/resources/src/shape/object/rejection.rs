@@ -6,10 +6,9 @@ use std::time::Duration;
 use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use jiff::Timestamp;
 use kinds::Reason;
-use model::act::Part;
 use model::api_error::{call_of, doing, error_rule, hold_from_rejected_write, suggested_fix};
 use model::request::reading_context;
-use model::{Hold, Member, Observed, Outcome, Snapshot, Write, batch, lag, limits};
+use model::{Hold, Member, Observed, Outcome, Part, Snapshot, Write, batch, lag, limits};
 
 use super::rename::changes_key;
 use super::update::is_posted;

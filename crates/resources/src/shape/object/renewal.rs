@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use cf_api::request::Method;
 use jiff::{SignedDuration, Timestamp};
-use model::act::Part;
 use model::difference::ensure_update_applied;
 use model::request::{request, unusable_id};
-use model::step::{ApplyTask, Step};
-use model::{FieldDiff, Hold, Member, Observed, Snapshot, Write, context, hold_from_fault, limits, policy};
+use model::{
+    ApplyTask, FieldDiff, Hold, Member, Observed, Part, Snapshot, Step, Write, context, hold_from_fault,
+    limits, policy,
+};
 use serde_json::json;
 
 use crate::ownership::claim::{self, proof_of};

@@ -7,8 +7,8 @@ use kinds::json::put;
 use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use model::difference::{replacement_body, update_body};
+use model::member::has_managed;
 use model::request::request;
-use model::snapshot::has_managed;
 use model::{
     ApplyTask, FieldDiff, Hold, Member, Planned, Proof, Step, Write, awaited, differences,
     ensure_update_applied, kept_members, lag, merge_patch, policy, private_network, remove, request_body,

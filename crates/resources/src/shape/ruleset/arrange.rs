@@ -8,8 +8,9 @@ use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::table::Parents;
-use model::step::{MemberCall, MemberStep, Step};
-use model::{FieldDiff, Hold, Member, MemberId, Snapshot, Write, context, limits, policy};
+use model::{
+    FieldDiff, Hold, Member, MemberCall, MemberId, MemberStep, Snapshot, Step, Write, context, limits, policy,
+};
 use serde_json::{Value, json};
 
 use super::exception::is_exception;

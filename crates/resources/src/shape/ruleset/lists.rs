@@ -2,8 +2,8 @@
 //! `not ip.src in $office` would then match every visitor.
 
 use kinds::{Kind, Reason, Resource};
-use model::context::account_of;
-use model::snapshot::SYNCED_HASH;
+use model::access::account_of;
+use model::member::SYNCED_HASH;
 use model::{CreateIntent, Hold, Member, MemberId, Snapshot, policy};
 
 use super::arrange::spec_priority;

@@ -5,7 +5,7 @@ use kinds::json::{as_text, items};
 use kinds::permission_names::{self, is_same};
 use kinds::{Key, Reason};
 use model::limits::TOKEN_CLOCK_SKEW;
-use model::{Hold, Member, access, context};
+use model::{Hold, Member, namespace_lists, parents};
 use serde_json::Value;
 
 use super::rights::{self, AskedRight, BUCKET_READ, BUCKET_WRITE, Right, Scope};
@@ -37,7 +37,7 @@ pub(super) fn refusal(
     expiry: Option<Timestamp>,
     now: Timestamp,
 ) -> Result<Option<String>, Hold> {
-    let account = context::account(member)?;
+    let account = parents::account(member)?;
     if is_never_granted(right) {
         return Ok(Some(format!("{right} manages tokens or members, which is never granted; remove it")));
     }
@@ -47,8 +47,8 @@ pub(super) fn refusal(
     let mut longest = None;
     let mut has_invalid_selector = false;
     for grant in grants.iter().filter(|grant| covers(grant, right)) {
-        has_invalid_selector |= !access::is_valid(&grant["namespaces"]["selector"]);
-        if access::includes(&grant["namespaces"], namespace, &member.namespace)? {
+        has_invalid_selector |= !namespace_lists::is_valid(&grant["namespaces"]["selector"]);
+        if namespace_lists::includes(&grant["namespaces"], namespace, &member.namespace)? {
             let Some(limit) = grant["maxDuration"].as_str() else { return Ok(None) };
             longest = longest.max(Some((duration(limit).unwrap_or(SignedDuration::ZERO), limit)));
         }

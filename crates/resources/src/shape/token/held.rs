@@ -8,7 +8,7 @@ use std::time::Duration;
 use jiff::{SignedDuration, Timestamp};
 use kinds::Reason;
 use model::limits::{RENEWAL_RECHECK_MAX, RENEWED_LIFETIME_MIN};
-use model::{Hold, Member, Snapshot, Step, at_seconds, context, policy, reading_context, rollback};
+use model::{Hold, Member, Snapshot, Step, access, at_seconds, policy, reading_context, rollback};
 use serde_json::Value;
 
 use super::apply::{Replacement, create_until, new_receipt, own_usable};
@@ -55,7 +55,7 @@ fn may_renew(snapshot: &Snapshot, member: &Member, hold: &Hold) -> bool {
         || policy::is_paused(&member.object)
         || policy::is_observed(member))
         && has_valid_deadline
-        && context::account_of(member).is_ok()
+        && access::account_of(member).is_ok()
         && rollback::ensure_intact(member).is_ok()
         && observe::ensure_complete(snapshot, member).is_ok()
         && secret::ensure_read(member).is_ok()

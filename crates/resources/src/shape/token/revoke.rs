@@ -10,7 +10,7 @@ use model::registry::{Expiry, Query, RegistryRequest, Situation};
 use model::request::request;
 use model::{
     Context, CreateIntent, DeleteTask, Hold, Member, Observed, Planned, Proof, Snapshot, Step, Write, access,
-    context, limits, listed, policy, reading_context,
+    limits, listed, policy, reading_context,
 };
 use serde_json::Value;
 
@@ -48,7 +48,7 @@ fn exceeds_grants(member: &Member, token: &Value, now: Timestamp) -> bool {
     // A typo in the account's selector is no decision to withdraw anything.
     let has_valid_selector =
         member.account.found().is_some_and(|account| access::ensure_valid_selector(account).is_ok());
-    if has_valid_selector && context::is_barred(member) == Ok(true) {
+    if has_valid_selector && access::is_barred(member) == Ok(true) {
         return true;
     }
     if deadline(member).is_some_and(|deadline| deadline <= now) {

@@ -12,7 +12,8 @@ use kinds::names::{LOGIN, PUBLIC};
 use model::finding::{Finding, Scope};
 use model::path::{Matching, Path, PathKind, compiles, decoded, escaped, matches_all};
 
-use crate::source::ingress::{Comparison, Controller, ControllerPath, Outline};
+use crate::source::Outline;
+use crate::source::ingress::{Comparison, Controller, ControllerPath};
 use crate::types::{Closure, Exposed, Exposure, Notice, Severity, forwards};
 
 /// Certificate authorities ask for tokens below this path, which cert-manager serves with an Ingress of its own.

@@ -11,7 +11,8 @@ use model::RouteKey;
 use crate::index::Index;
 use crate::index::store::Row;
 use crate::index::view::RoutingView;
-use crate::source::ingress::{INGRESS, Outline, SOURCE};
+use crate::source::Outline;
+use crate::source::ingress::{INGRESS, SOURCE};
 use crate::tunnel::host_ownership::{SharedHost, SharedHosts};
 use crate::types::Notice;
 

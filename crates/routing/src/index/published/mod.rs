@@ -18,9 +18,9 @@ use crate::index::Index;
 use crate::index::memory::FormerHosts;
 use crate::index::store::Row;
 use crate::index::view::RoutingView;
-use crate::source::RouteSource;
 use crate::source::annotations::may_retain;
-use crate::source::ingress::{HostRule, INGRESS, INGRESS_CLASS, Outline, PublishedClass, SOURCE};
+use crate::source::ingress::{HostRule, INGRESS, INGRESS_CLASS, PublishedClass, SOURCE};
+use crate::source::{Outline, RouteSource};
 use crate::tunnel::host_ownership::SharedHosts;
 use crate::types::{Exposed, Exposure, Notice, RouteState, Selection, Severity, Watched};
 

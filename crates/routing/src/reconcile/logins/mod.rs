@@ -18,8 +18,7 @@ use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Key, Reason};
 use model::finding::{Finding, Scope, Step};
 use model::limits::{CATCH_UP_DELAY, FOREIGN_RECORD_RECHECK, LOGIN_WRITE_SHOWS_WITHIN};
-use model::next_check::NextCheck;
-use model::{Outcome, Projection, RouteKey, Verb};
+use model::{NextCheck, Outcome, Projection, RouteKey, Verb};
 use serde_json::Value;
 
 use self::decide::Planner;

@@ -10,12 +10,12 @@ use kinds::names::{ACCESS, API_VERSION, CREATED_FOR, CREATED_FOR_LOGIN, LOGIN};
 use kinds::{Key, Resource};
 use model::dns::zone::zone_of;
 use model::resources::account_kind;
-use model::{Lookup, access};
+use model::{Lookup, namespace_lists};
 use serde_json::{Value, json};
 
 use crate::index::customer_hosts::no_login;
-use crate::index::view::{Routed, RoutingView};
-use crate::index::{ManagedTunnel, TunnelSource};
+use crate::index::view::RoutingView;
+use crate::index::{ManagedTunnel, Routed, TunnelSource};
 use crate::reconcile::UnitContext;
 use crate::types::login::LoginRequest;
 use crate::types::{Application, DefaultTunnelAccess, RouteIdentity, RouteState};
@@ -104,9 +104,9 @@ impl<'a, 'c> NewLogins<'a, 'c> {
         }
         let labels =
             index.topology().namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
-        let best = candidates
-            .into_iter()
-            .min_by_key(|account| (account.is_deleting(), !access::lists(account, namespace, &labels)));
+        let best = candidates.into_iter().min_by_key(|account| {
+            (account.is_deleting(), !namespace_lists::lists(account, namespace, &labels))
+        });
         match best {
             Some(account) => Ok(account),
             None if name.is_some() || index.settings().is_partial => Err(Obstacle::Pending),

@@ -5,7 +5,7 @@ use kinds::names::LOGIN;
 use kinds::names::routing::{APPLICATION_KIND, POLICY_KIND};
 use kinds::{Key, Resource};
 use model::resources::account_kind;
-use model::{Lookup, access, unresolved};
+use model::{Lookup, namespace_lists, unresolved};
 use serde_json::{Value, json};
 
 use crate::reconcile::UnitContext;
@@ -179,11 +179,12 @@ fn ensure_usable(
     let is_open = || {
         let own = cx.resources.get(account_kind(), &Key::new("", text(&policy.spec["accountRef"], "name")));
         own.found().is_none_or(|own| {
-            access::lists(own, namespace, &labels) && (grants.is_null() || access::has_tenants(own))
+            namespace_lists::lists(own, namespace, &labels)
+                && (grants.is_null() || namespace_lists::has_tenants(own))
         })
     };
     let is_granted = policy.metadata.namespace == namespace
-        || access::includes(grants, namespace, &labels) == Ok(true)
+        || namespace_lists::includes(grants, namespace, &labels) == Ok(true)
         || !is_tenant && is_open();
     if !is_granted {
         return Err(format!(

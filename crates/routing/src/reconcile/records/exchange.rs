@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use model::NextCheck;
 use model::dns::LiveRecord;
 use model::former_holders::Leaving;
-use model::next_check::NextCheck;
 
 use super::Records;
 use crate::dns::desired::DesiredHost;

@@ -4,17 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::is_below;
-use model::RouteKey;
 use model::dns::batches::{Batches, HostRejection};
 use model::dns::host::covering;
 use model::dns::{HostOutcome, HostPlan};
 use model::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
-use model::next_check::NextCheck;
+use model::{NextCheck, RouteKey};
 
 use super::{Answers, Flow, Placements, Planned, Records, UnitContext};
 use crate::index::last_sync::LastRecordsSync;
 use crate::reconcile::progress::changed;
-use crate::types::notice::Notice;
+use crate::types::Notice;
 
 impl Records {
     /// Stores the result and queues the affected routes and tunnels.

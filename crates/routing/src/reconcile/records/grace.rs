@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
+use model::NextCheck;
 use model::dns::LiveRecord;
-use model::next_check::NextCheck;
 
 use super::{Records, UnitContext};
 use crate::dns::desired::DesiredHost;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use kinds::{Key, Reason};
+use model::Projection;
 use model::dns::{HostOutcome, HostPlan, Publishers, Standby, host_object, list_publishers};
 use model::failover::Withdrawal;
 use model::registry::Registry;
-use model::unit::Projection;
 
 use super::adoption::Adoptions;
 use super::external_dns::takeovers;

@@ -28,9 +28,7 @@ use model::dns::{
     Cause, FormerRecord, HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records, replace_former,
 };
 use model::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
-use model::next_check::NextCheck;
-use model::unit::Projection;
-use model::{MemberId, Outcome, RouteKey};
+use model::{MemberId, NextCheck, Outcome, Projection, RouteKey};
 
 use self::adoption::Adoptions;
 use self::placement::Placements;
@@ -42,10 +40,9 @@ use super::{Answers, Endpoint, ReconcileError};
 use crate::dns::audit::{self, ZoneState};
 use crate::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::dns::{LiveRecords, ZoneScope, orphans, proves_ownership, unknown_tunnels};
-use crate::index::last_sync::{LastRecordsSync, TunnelOwnership};
-use crate::index::tunnels::ManagedTunnel;
+use crate::index::last_sync::LastRecordsSync;
 use crate::index::view::RoutingView;
-use crate::index::{Index, Removal, Routed, TunnelSource};
+use crate::index::{Index, ManagedTunnel, Removal, Routed, TunnelOwnership, TunnelSource};
 use crate::tunnel::handover::{LeavingHost, departures};
 use crate::types::{ANY_ROUTE, Moment, Notice};
 

@@ -7,12 +7,11 @@ use model::dns::batches::deletes;
 use model::dns::{HostOutcome, HostPlan, host_entry, host_object};
 use model::registry::{Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use model::resources::{Resources, account_kind, zone_kind};
-use model::{Lookup, MemberId, RouteKey, access};
+use model::{Lookup, MemberId, RouteKey, namespace_lists};
 
 use super::entries::{self, register};
 use crate::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::index::Index;
-use crate::index::tunnels::ManagedTunnel;
+use crate::index::{Index, ManagedTunnel};
 use crate::reconcile::observed::{Answers, RegistryStage};
 use crate::reconcile::step::Flow;
 
@@ -65,7 +64,7 @@ impl<'a> ZoneHosts<'a> {
             self.index.topology().namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
         let lists_namespace = |id: &MemberId| {
             let account = self.resources.get(id.kind, &id.key);
-            account.found().is_some_and(|account| access::lists(account, namespace, &labels))
+            account.found().is_some_and(|account| namespace_lists::lists(account, namespace, &labels))
         };
         let mut accounts = self.resources.all(account_kind());
         accounts.retain(|id| self.resources.external_id(id.kind, &id.key) == Some(self.account));

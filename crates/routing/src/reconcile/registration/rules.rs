@@ -14,7 +14,7 @@ use crate::index::last_sync::{KeptBecause, Leaving};
 use crate::reconcile::step::Flow;
 use crate::tunnel::dot_segments;
 use crate::tunnel::live::LiveRule;
-use crate::tunnel::rules::{Rule, Source};
+use crate::tunnel::rule::{Rule, Source};
 use crate::tunnel::shared::{Peers, Place, Sharing, resolve};
 use crate::types::{Exposed, NOT_FOUND, forwards};
 

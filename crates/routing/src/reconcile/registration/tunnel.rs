@@ -4,16 +4,14 @@ use cf_api::budget::Class;
 use kinds::Reason;
 use kinds::names::TAKE_FROM;
 use kinds::names::routing::{CONFIGURATION_KIND, TUNNEL_KIND};
+use model::NextCheck;
 use model::finding::Scope;
 use model::limits::POLL_INTERVAL_MAX;
-use model::next_check::NextCheck;
 use model::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use serde_json::Value;
 
 use super::entries;
-use crate::index::TunnelSource;
-use crate::index::last_sync::TunnelOwnership;
-use crate::index::tunnels::ManagedTunnel;
+use crate::index::{ManagedTunnel, TunnelOwnership, TunnelSource};
 use crate::reconcile::error::ReconcileError;
 use crate::reconcile::observed::{Answers, RegistryStage};
 use crate::reconcile::step::{Flow, end};

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::json::as_items;
+use model::NextCheck;
 use model::limits::POLL_INTERVAL_MIN;
-use model::next_check::NextCheck;
 use serde_json::Value;
 
 use super::Rules;

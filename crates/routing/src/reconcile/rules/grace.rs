@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cf_api::budget::Class;
-use model::next_check::NextCheck;
+use model::NextCheck;
 
 use super::Rules;
 use crate::index::Index;

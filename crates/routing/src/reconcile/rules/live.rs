@@ -7,8 +7,7 @@ use cf_api::budget::Class;
 use cf_api::error::TransportFailure;
 use model::failover::login_mark;
 use model::limits::READS_MAY_LAG;
-use model::next_check::NextCheck;
-use model::{Lookup, Outcome};
+use model::{Lookup, NextCheck, Outcome};
 use serde_json::{Value, json};
 
 use super::{LoginMarks, Rules};

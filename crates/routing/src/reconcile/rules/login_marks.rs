@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::reconcile::registration::TunnelRegistry;
 use crate::tunnel::live::LiveRule;
-use crate::tunnel::rules::{Rule, Source};
+use crate::tunnel::rule::{Rule, Source};
 use crate::tunnel::shared::Place;
 
 #[derive(Default)]

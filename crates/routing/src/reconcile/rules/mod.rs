@@ -17,9 +17,7 @@ use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use kinds::names::TUNNEL_TAKEN;
 use model::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED};
-use model::next_check::NextCheck;
-use model::unit::Projection;
-use model::{Lookup, Outcome, Reply, RouteKey};
+use model::{Lookup, NextCheck, Outcome, Projection, Reply, RouteKey};
 use serde_json::Value;
 
 use self::login_marks::LoginMarks;
@@ -30,14 +28,14 @@ use super::takeover::{self, Users};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ReconcileError};
 use crate::dns::desired::TunnelName;
-use crate::index::last_sync::TunnelOwnership;
 use crate::index::view::RoutingView;
-use crate::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, TunnelSource};
+use crate::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, TunnelOwnership, TunnelSource};
 use crate::tunnel::audit::{TunnelState, rule_changes};
 use crate::tunnel::change::{Change, NewConfig, change, derived, differs};
 use crate::tunnel::handover::{RetainedRules, RoutedRules, live_routed_rules, routed, routed_rules};
 use crate::tunnel::host_ownership;
-use crate::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
+use crate::tunnel::rule::{Assembled, Rule};
+use crate::tunnel::rules::{assemble, assemble_without_suspects, live_rules};
 use crate::types::{Exposed, HoldReason, Notice, RouteState};
 
 pub(super) struct Rules {

@@ -9,10 +9,9 @@ use kinds::listing::abridged;
 use kinds::names::KEPT_HOSTS;
 use kinds::names::gateway::TUNNEL_LABEL;
 use kinds::names::routing::TUNNEL_KIND;
-use model::RouteKey;
 use model::finding::Scope;
 use model::limits::{KEPT_HOSTS_NOTED_MAX, NAMES_SHOWN, READS_MAY_LAG};
-use model::next_check::NextCheck;
+use model::{NextCheck, RouteKey};
 use serde_json::Value;
 
 use super::Rules;
@@ -24,7 +23,8 @@ use crate::reconcile::unit::UnitContext;
 use crate::reconcile::{Answers, takeover};
 use crate::tunnel::attribution::of_other_clusters;
 use crate::tunnel::live::LiveRule;
-use crate::tunnel::rules::{Assembled, Source, assemble};
+use crate::tunnel::rule::{Assembled, Source};
+use crate::tunnel::rules::assemble;
 use crate::tunnel::shared::{Sharing, restore_order};
 use crate::types::{Notice, RouteState, Severity, UNAVAILABLE, forwards};
 

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use cf_api::budget::Class;
-use model::next_check::NextCheck;
+use model::NextCheck;
 
 use super::Rules;
+use crate::index::ManagedTunnel;
 use crate::index::attribution::{of_served, unwatched, warning};
-use crate::index::tunnels::ManagedTunnel;
 use crate::reconcile::unit::UnitContext;
 
 impl Rules {

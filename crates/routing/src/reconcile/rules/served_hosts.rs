@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
+use model::NextCheck;
 use model::limits::PUBLISHERS_WAIT;
-use model::next_check::NextCheck;
 
 use super::Rules;
 use crate::index::Index;
@@ -13,7 +13,7 @@ use crate::reconcile::step::{Flow, end};
 use crate::reconcile::unit::UnitContext;
 use crate::tunnel::host_ownership::{self, Served};
 use crate::tunnel::live_paths;
-use crate::types::config::HostOwnership;
+use crate::types::HostOwnership;
 
 impl Rules {
     /// Where namespaces compete for hosts, the snapshot is valid only once it is known which hosts every tunnel serves.

@@ -19,9 +19,9 @@ use super::{ROUTES, publish, rules};
 use crate::source::access::{declared, has_inherited, is_created_for, is_pending, of_classes, resolve};
 use crate::source::interface::Inputs;
 use crate::source::{Topology, login};
-use crate::types::access::{Access, Required, Requirement, unmet_warning, warning};
+use crate::types::access::{unmet_warning, warning};
 use crate::types::login::LoginRequest;
-use crate::types::{Exposed, Exposure, RouteIdentity};
+use crate::types::{Access, Exposed, Exposure, Required, Requirement, RouteIdentity};
 
 /// A route's own application wins over its Gateway's, and a class only requires that there is one.
 pub(super) fn of_route(route: &Resource, gateways: &[&Resource], topology: &Topology) -> Option<Requirement> {

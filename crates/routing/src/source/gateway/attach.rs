@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use kinds::json::as_items;
 use kinds::names::gateway::GROUP;
 use kinds::{Key, Resource};
-use model::access::selects;
 use model::dns::host::{self, covers};
+use model::namespace_lists::selects;
 use serde_json::Value;
 
 use super::conditions::Problem;

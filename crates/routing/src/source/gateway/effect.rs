@@ -13,7 +13,7 @@ use super::{GATEWAYS, native, opt_out, publish};
 use crate::source::Topology;
 use crate::source::access::declared;
 use crate::source::interface::Children;
-use crate::types::watched::Watched;
+use crate::types::Watched;
 
 /// The effect of a change on other objects.
 #[derive(Debug, Default)]

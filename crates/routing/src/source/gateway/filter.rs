@@ -2,7 +2,7 @@
 
 use kinds::Resource;
 use kinds::names::gateway::{ROUTE_ANNOTATION_FILTER, ROUTE_LABEL_FILTER};
-use model::access::selects;
+use model::namespace_lists::selects;
 use model::selector;
 use serde_json::Value;
 

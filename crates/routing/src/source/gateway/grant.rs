@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::conditions::Problem;
 use super::objects::{REFERENCE_GRANT, text};
 use crate::source::Topology;
-use crate::types::watched::Watched;
+use crate::types::Watched;
 
 /// The object that a reference names, if it is of this core kind.
 pub(super) fn target(from: &Resource, reference: &Value, kind: &str) -> Option<Key> {

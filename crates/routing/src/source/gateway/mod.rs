@@ -29,6 +29,7 @@ pub mod preview;
 mod publish;
 pub(crate) mod publishers;
 mod route_annotations;
+pub(crate) mod route_filters;
 mod rules;
 mod status;
 pub mod unserved;

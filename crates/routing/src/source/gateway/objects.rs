@@ -8,7 +8,7 @@ use model::{gitops, selector};
 use serde_json::Value;
 
 use crate::source::{annotations, foreign};
-use crate::types::watched::{Role, Watched};
+use crate::types::{Role, Watched};
 
 /// The kind HTTPRoute.
 pub const HTTP_ROUTE: Watched = Watched {

@@ -18,8 +18,8 @@ use super::conditions::Problem;
 use super::grant;
 use super::objects::{HTTP_ROUTE, text};
 use crate::source::interface::Inputs;
-use crate::types::backend::{BackendPort, Origin, Resolved, SERVICE, Unavailable, resolve};
-use crate::types::{Precedence, parse};
+use crate::types::backend::resolve;
+use crate::types::{BackendPort, Origin, Precedence, Resolved, SERVICE, Unavailable, parse};
 
 /// Regular expressions that match the whole of every path.
 const EVERY_PATH: [&str; 6] = [".*", "/.*", "/(.*)", "^/.*", "^/.*$", "^.*$"];

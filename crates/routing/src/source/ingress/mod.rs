@@ -21,7 +21,7 @@ pub(crate) use self::controller::{ClassName, Comparison, Controller, ControllerP
 pub(crate) use self::published::{PublishedClass, mistyped_request};
 use super::interface::StatusForm;
 use super::{RouteSource, annotations, foreign, misspelled};
-use crate::types::watched::{Role, Selection, Watched};
+use crate::types::{Role, Selection, Watched};
 
 /// The kind Ingress.
 pub const INGRESS: Watched = Watched {

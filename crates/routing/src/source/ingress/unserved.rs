@@ -7,7 +7,7 @@ use kinds::names::routing::TUNNEL_DOMAIN;
 use kinds::names::{LOGIN, MANAGEMENT_POLICY, PUBLIC};
 use kinds::spelling::nearest;
 use kinds::{Key, Resource};
-use model::policy::OBSERVE;
+use model::OBSERVE;
 
 use super::controller::ClassName;
 use super::published::{PublishedClass, asks, is_of_another_installation};

@@ -18,12 +18,11 @@ use expect_test::Expect;
 use jiff::Timestamp;
 use json_patch::merge;
 use kinds::{Key, Resource, names};
-use model::act::{Act, CredId, Decision, Outcome, Reply, Request, Target, Write};
-use model::policy::Deletion;
-use model::progress::Memory;
-use model::read::{Read, ReadResponse, ReadTarget};
-use model::snapshot::{Credential, Lookup, Member, ReadFault, SecretMetadata, Snapshot};
-use model::{Claim, Labelled, MemberId, UnitKey, limits};
+use model::{
+    Act, Claim, CredId, Credential, Decision, Deletion, Labelled, Lookup, Member, MemberId, Memory, Outcome,
+    Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, SecretMetadata, Snapshot, Target, UnitKey,
+    Write, limits,
+};
 use resources::ownership::{issued_secret, protection};
 use resources::{absorb, decide, fold, reads, report};
 use serde::Deserialize;
@@ -304,7 +303,7 @@ impl World {
             unit,
             members,
             claims,
-            listing: model::Observed::Unread,
+            listing: model::observed::Observed::Unread,
             phase: Default::default(),
             complete: !self.incomplete,
             rival: match self.rival.as_deref() {

@@ -2,11 +2,8 @@
 
 use cf_api::token::Secret;
 use kinds::{Key, Resource};
-use model::ExistingSecret;
-use model::act::{Outcome, Patch, Reply};
 use model::placeholder::is_placeholder_id;
-use model::read::ReadResponse;
-use model::snapshot::{Lookup, ReadFault};
+use model::{ExistingSecret, Lookup, Outcome, Patch, ReadFault, ReadResponse, Reply};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::{Key, Resource};
-use model::MemberId;
-use model::snapshot::{Lookup, Member};
+use model::{Lookup, Member, MemberId};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

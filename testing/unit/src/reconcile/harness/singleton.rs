@@ -1,9 +1,7 @@
 //! Fakes a Cloudflare document that exists once per parent and is managed by one resource, such as a tunnel's
 //! configuration.
 
-use model::act::{Outcome, Reply};
-use model::read::ReadResponse;
-use model::snapshot::ReadFault;
+use model::{Outcome, ReadFault, ReadResponse, Reply};
 use serde_json::{Value, json};
 
 use super::{TUNNEL, World, error};

@@ -1,7 +1,7 @@
 //! Applies creates, updates and deletes to the fake Cloudflare objects of a test.
 
 use json_patch::merge;
-use model::act::Write;
+use model::Write;
 use serde_json::{Value, json};
 
 use super::World;

@@ -19,7 +19,7 @@ use model::placeholder::placeholder_id;
 use model::{MemberId, policy};
 use operator::cache::object::Object;
 use operator::preview::World;
-use routing::types::config::RoutingConfig;
+use routing::types::RoutingConfig;
 use serde_json::{Value, json};
 
 pub(super) use self::error::OverlayError;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::table::Scope;
 use kinds::{Key, names};
 use model::MemberId;
-use model::access::selects;
+use model::namespace_lists::selects;
 use serde_json::Value;
 
 use super::Layer;

@@ -6,13 +6,13 @@ use kinds::json::as_items;
 use kinds::table::Lifecycle;
 use kinds::{Key, Resource};
 use model::MemberId;
-use model::access::selects;
 use model::followed::{CONTENT, placeholder};
+use model::namespace_lists::selects;
 use model::published::WhyKept;
 use operator::cache::object::{self, Object};
 use operator::cache::scope::EVERYWHERE;
-use routing::publisher::sources::{self, PUBLIC, uses};
-use routing::publisher::sources_of;
+use routing::publisher::sources::{PUBLIC, uses};
+use routing::publisher::{source_kinds, sources_of};
 use routing::types::Watched;
 use serde_json::{Value, json};
 
@@ -27,7 +27,7 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// The manifest's kind, if it can be a source. The API server converts between the versions of a group.
 pub(super) fn kind_of(manifest: &Manifest) -> Option<Watched> {
     let group = |version: &str| version.rsplit_once('/').map(|it| it.0.to_owned());
-    let of = sources::kind(manifest.object["kind"].as_str()?)?;
+    let of = source_kinds::kind(manifest.object["kind"].as_str()?)?;
     (group(manifest.object["apiVersion"].as_str()?) == group(of.api_version)).then_some(of)
 }
 

@@ -302,7 +302,7 @@ fn host_ownership_gives_a_host_to_the_wildcard_of_another_namespace() {
         .assert_eq(&view(&ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap()));
         run(world).await;
         let host = followed(&read(world, world.ways().0).await, "grafana.apps.example.com", None);
-        assert_eq!(host.state, trace::State::Broken);
+        assert_eq!(host.state, trace::state::State::Broken);
         assert!(host.cause().unwrap().contains("HostNotAllowed") && host.down.is_empty(), "{host:?}");
     });
 }

@@ -53,8 +53,8 @@ mod workers;
 use harness::world::{Options, World};
 use kinds::Key;
 use model::MemberId;
-use routing::types::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use routing::types::sources::SourceSettings;
+use routing::types::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
 use super::action::Action;
 use super::text::Section;

@@ -4,8 +4,8 @@ use std::sync::{Arc, Mutex};
 
 use bytes::Bytes;
 use http::Request;
-use model::act::{GENERATED, HIDDEN, Verb};
-use model::{Act, Request as Asked};
+use model::act::GENERATED;
+use model::{Act, HIDDEN, Request as Asked, Verb};
 use operator::{Operator, Transport};
 use serde_json::Value;
 use tower::ServiceExt;

@@ -86,7 +86,7 @@ pub(super) async fn report(
     user: String,
     request: Option<&Request>,
 ) -> anyhow::Result<UserReport> {
-    let (facts, config) = (crate::diagnosis::declared(snapshot).into_facts(), &snapshot.installation.config);
+    let (facts, config) = (diagnosis::declared(snapshot).into_facts(), &snapshot.installation.config);
     if lookup::lacks_kflare(snapshot, &facts) {
         bail!(lookup::NO_KFLARE);
     }

@@ -56,7 +56,9 @@ impl Tree {
 
     /// Changes an object by an edit of somebody, or as a write of our own.
     fn change(&mut self, member: &MemberId, patch: &Value, is_own: bool) {
-        let model::Lookup::Found(base) = self.cache.get(member.kind, &member.key) else { panic!("{member}") };
+        let model::observed::Lookup::Found(base) = self.cache.get(member.kind, &member.key) else {
+            panic!("{member}")
+        };
         let mut after = patched(&base, patch).unwrap();
         let version: u64 = after.metadata.resource_version.parse().unwrap();
         after.metadata.resource_version = (version + 1).to_string();
