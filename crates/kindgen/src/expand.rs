@@ -2,7 +2,7 @@
 
 use crate::names::snake_case;
 use crate::project::parse;
-use crate::table::{Field, Reference, Rule, Table, Type};
+use crate::table::{Field, Reference, Table, Type, ValidationRule};
 use crate::{Source, TableError};
 
 /// The field that `or_reference` adds.
@@ -99,7 +99,7 @@ fn add_references(
             let reference = declared.iter().find(|it| it.field == name).ok_or(place)?.clone();
             // An object with a third alternative has its own rule.
             if field.rules.iter().all(|it| !it.rule.contains(&name)) {
-                field.rules.push(Rule {
+                field.rules.push(ValidationRule {
                     rule: format!("has(self.{name}) != has(self.{id})"),
                     message: format!("{name}: set exactly one of {name} and {id}"),
                 });

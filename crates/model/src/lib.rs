@@ -113,7 +113,7 @@ pub use self::progress::{End, Intent, Memory, OneTimeSecret, Upkeep};
 pub use self::read::{Read, ReadResponse, ReadTarget, unexpected_response};
 pub use self::request::{can_be_id, full_key, is_below, is_id_of, loose_key, reading_context, unusable_id};
 pub use self::route_key::RouteKey;
-pub use self::settings::Settings;
+pub use self::settings::ResourceSettings;
 pub use self::snapshot::{DeletionState, Snapshot};
 pub use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
 pub use self::unit::{MemberId, Projection, UnitKey};

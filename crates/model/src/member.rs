@@ -21,7 +21,7 @@ use crate::host_owners::HostOwners;
 use crate::progress::Progress;
 use crate::published::Published;
 use crate::registry::Registry;
-use crate::settings::Settings;
+use crate::settings::ResourceSettings;
 use crate::unit::MemberId;
 use crate::{Lookup, Observed};
 
@@ -116,7 +116,7 @@ pub struct Member {
     /// For each missing reference, the name of the resource that was probably meant.
     pub meant: BTreeMap<Cow<'static, str>, String>,
     /// The operator's flags.
-    pub settings: Arc<Settings>,
+    pub settings: Arc<ResourceSettings>,
     /// The ownership registry of the member's account. `None` without `--owner-id`, and without a usable token.
     pub registry: Option<Arc<Registry>>,
     /// For an account: the warning that its zones have a registry, although the operator has no owner ID.

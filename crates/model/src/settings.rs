@@ -1,4 +1,4 @@
-//! Defines [`Settings`], the operator's flags that change how every resource is planned.
+//! Defines [`ResourceSettings`], the operator's flags that change how every resource is planned.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -7,7 +7,7 @@ use crate::trusted::TrustedNamespaces;
 
 /// The flags that apply to every resource. A zero duration turns its feature off.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Settings {
+pub struct ResourceSettings {
     /// Whether every resource is only observed, whatever its management policy.
     pub observes_only: bool,
     /// Whether `--deletion-guards=false` lets a deletion destroy more than the resource's own object.
@@ -36,7 +36,7 @@ pub struct Settings {
     pub secret_namespaces: BTreeSet<String>,
 }
 
-impl Settings {
+impl ResourceSettings {
     /// Whether kflare may read and write the Secrets of a namespace.
     #[must_use]
     pub fn allows_secrets_in(&self, namespace: &str) -> bool {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinds::{Key, Kind, names};
-use model::Settings;
+use model::ResourceSettings;
 use routing::types::RoutingConfig;
 
 use crate::cache::scope::Scope;
@@ -55,7 +55,7 @@ pub struct Config {
     /// The part of the cluster to reconcile.
     pub scope: Scope,
     /// The flags that apply to every resource.
-    pub settings: Arc<Settings>,
+    pub settings: Arc<ResourceSettings>,
     /// The Cloudflare request budgets.
     pub budgets: Arc<Budgets>,
     /// Limits on how many members of a large unit a reconcile loads at a time.

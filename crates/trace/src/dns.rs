@@ -12,7 +12,7 @@ use routing::index::TunnelSource;
 use routing::source::SOURCES;
 
 use crate::aliases::Endless;
-use crate::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domain};
+use crate::facts::{EVENT, Facts, HostFacts, HostRecord, Publication, is_custom_domain};
 use crate::health::Standing;
 use crate::link::Link;
 use crate::state::{Health, State};
@@ -162,7 +162,7 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
     let has_other = route.is_some()
         || named.publications.iter().any(|publication| publication.link.health.state < State::Broken)
         || named.domains.iter().any(|domain| domain.is_attached);
-    let (absent, written): (Vec<&Record>, Vec<&Record>) = named.records.iter().partition(|record| {
+    let (absent, written): (Vec<&HostRecord>, Vec<&HostRecord>) = named.records.iter().partition(|record| {
         record.health.outage.is_some() || has_other && record.standing == Standing::Waiting
     });
     // A record that does not exist takes no requests from one that does.
@@ -212,7 +212,7 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
     way
 }
 
-fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record]) -> Way {
+fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&HostRecord]) -> Way {
     let mut way = Way { is_proxied: Some(true), ..Way::default() };
     let mut origin = Health::UNCHECKED;
     for record in records {
@@ -254,7 +254,7 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
     way
 }
 
-fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option<&TunnelSource>) -> Link {
+fn record_link(facts: &Facts, named: &HostFacts, record: &HostRecord, tunnel: Option<&TunnelSource>) -> Link {
     if record.standing != Standing::InSync {
         // The object that asks for the host is the record only if the problem is its own.
         let object = record.health.outage.map(|_| record.id.clone());
@@ -277,7 +277,7 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
 }
 
 /// Judges a record that sends its host past the tunnel of a route. Visitors get the record's target, and no error.
-fn beside_rule(named: &HostFacts, record: &Record, route: &MemberId) -> Health {
+fn beside_rule(named: &HostFacts, record: &HostRecord, route: &MemberId) -> Health {
     let why = format!("it does not point at the tunnel of {route}; point it there, or delete one of the two");
     if named.routes.iter().any(|other| other.id == *route && other.manages_dns) {
         Health::down(Reason::DNSRecordConflict, why)

@@ -4,7 +4,7 @@ use model::MemberId;
 use routing::index::TunnelSource;
 
 use crate::resource::WrittenRule;
-use crate::rule::Rule;
+use crate::rule::TracedRule;
 
 /// Where a request ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ pub struct MatchedRule {
 }
 
 impl End {
-    pub(super) fn at_declared(rule: &Rule) -> Self {
+    pub(super) fn at_declared(rule: &TracedRule) -> Self {
         Self::Rule(Box::new(MatchedRule {
             tunnel: rule.tunnel.clone(),
             host: rule.host.clone(),
@@ -54,7 +54,7 @@ impl End {
     }
 
     /// `asked` is the manifests' rule for the same request.
-    pub(super) fn at_live(tunnel: &TunnelSource, rule: &WrittenRule, asked: Option<&Rule>) -> Self {
+    pub(super) fn at_live(tunnel: &TunnelSource, rule: &WrittenRule, asked: Option<&TracedRule>) -> Self {
         Self::Rule(Box::new(MatchedRule {
             tunnel: tunnel.clone(),
             host: rule.host.clone(),

@@ -18,7 +18,7 @@ use crate::gate::Gate;
 use crate::health::{Standby, Standing};
 use crate::link::Link;
 use crate::policies::{Admission, Directory};
-use crate::rule::{Rule, Unserved};
+use crate::rule::{TracedRule, Unserved};
 use crate::services::Backends;
 use crate::site::{Site, SiteId};
 use crate::state::{Health, State};
@@ -116,7 +116,7 @@ pub(super) struct HostFacts {
     pub(super) is_listed: bool,
     /// Whether the tunnel has rules for it that stay for another cluster.
     pub(super) is_kept: bool,
-    pub(super) records: Vec<Record>,
+    pub(super) records: Vec<HostRecord>,
     pub(super) balancers: Vec<Balancer>,
     pub(super) publications: Vec<Publication>,
     pub(super) domains: Vec<Domain>,
@@ -126,7 +126,7 @@ pub(super) struct HostFacts {
     pub(super) workers: Vec<WorkerRoute>,
     /// Oldest first.
     pub(super) routes: Vec<HostRoute>,
-    pub(super) rules: Vec<Rule>,
+    pub(super) rules: Vec<TracedRule>,
     pub(super) unserved: Vec<Unserved>,
     /// The HTTPRoutes that a published Gateway serves.
     pub(super) published: Vec<Arc<PublishedRoute>>,
@@ -203,7 +203,7 @@ impl ZoneState {
 }
 
 #[derive(Debug)]
-pub(super) struct Record {
+pub(super) struct HostRecord {
     pub(super) id: MemberId,
     pub(super) health: Health,
     /// Unless it is in sync, the record in Cloudflare may differ from the rest of these facts.
@@ -396,7 +396,7 @@ impl Facts {
     /// Counts the hosts for which a tunnel has a rule.
     #[must_use]
     pub fn hosts_through(&self, tunnel: &TunnelSource) -> usize {
-        let is_through = |rule: &Rule| rule.tunnel == *tunnel && !rule.host.is_empty();
+        let is_through = |rule: &TracedRule| rule.tunnel == *tunnel && !rule.host.is_empty();
         self.hosts.values().filter(|host| host.rules.iter().any(is_through)).count()
     }
 

@@ -9,7 +9,7 @@ use routing::index::TunnelSource;
 use crate::facts::Facts;
 use crate::link::Link;
 use crate::matcher::Matcher;
-use crate::rule::Rule;
+use crate::rule::TracedRule;
 use crate::services::Backend;
 
 /// A path that stands for all requests that are treated alike.
@@ -21,7 +21,7 @@ pub(super) struct Request<'f> {
     /// The expression of their rule, if `start` may not be a path that it matches.
     pub(super) expression: Option<&'f str>,
     /// The tunnel rule that serves them.
-    pub(super) rule: Option<&'f Rule>,
+    pub(super) rule: Option<&'f TracedRule>,
 }
 
 impl<'f> Request<'f> {
@@ -32,7 +32,7 @@ impl<'f> Request<'f> {
         Self { label: label.to_owned(), start, is_exact, expression: None, rule }
     }
 
-    pub(super) fn of_rule(rule: &'f Rule) -> Self {
+    pub(super) fn of_rule(rule: &'f TracedRule) -> Self {
         let expression = rule.path.as_deref().filter(|path| !matches_all(Some(path)));
         let path = Path::of_expression(expression.or(Some("/")));
         let mut start = path.literal_start();
@@ -70,7 +70,7 @@ impl<'f> Request<'f> {
 #[derive(Default)]
 pub(super) struct DeclaredRules<'f> {
     /// In the order of cloudflared.
-    pub(super) all: Vec<&'f Rule>,
+    pub(super) all: Vec<&'f TracedRule>,
     /// The link for the requests that none of them serves.
     pub(super) no_route: OnceCell<Link>,
     matcher: OnceCell<Matcher>,
@@ -87,14 +87,14 @@ impl<'f> DeclaredRules<'f> {
         Self { all, ..Self::default() }
     }
 
-    pub(super) fn first(&self, path: &str) -> Option<&'f Rule> {
+    pub(super) fn first(&self, path: &str) -> Option<&'f TracedRule> {
         let paths = self.all.iter().map(|rule| rule.path.as_deref());
         Some(self.all[self.matcher.get_or_init(|| Matcher::new(paths.enumerate())).first(path)?])
     }
 
     /// Whether one of them has this address, but spells it otherwise, as with a final slash or a capital letter.
     pub(super) fn spell_otherwise(&self, address: &str) -> bool {
-        let has_address = |rule: &Rule| {
+        let has_address = |rule: &TracedRule| {
             Path::of_expression(rule.path.as_deref())
                 .address()
                 .is_some_and(|own| own.eq_ignore_ascii_case(address))
@@ -113,7 +113,7 @@ impl<'f> DeclaredRules<'f> {
     /// One request for each rule and each of the `others`. `/` stands for the remaining paths, if they may be served.
     pub(super) fn requests<'p>(&self, others: impl Iterator<Item = (&'p str, bool)>) -> Vec<Request<'f>> {
         // The rule for a path's other spellings counts only if the path has no rule of its own.
-        let is_secondary = |rule: &Rule| {
+        let is_secondary = |rule: &TracedRule| {
             let path = Path::of_expression(rule.path.as_deref());
             path.is_for_spellings()
                 && self.first(&path.text).is_some_and(|first| first.position != rule.position)

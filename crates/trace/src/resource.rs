@@ -45,7 +45,7 @@ pub(super) enum Details {
         account: Box<str>,
         zone: Box<Zone>,
     },
-    Record(Record),
+    Record(DeclaredRecord),
     Tunnel(Box<Tunnel>),
     Configuration(Box<Configuration>),
     Balancer(Box<Balancer>),
@@ -70,7 +70,7 @@ pub(super) enum Details {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Record {
+pub(super) struct DeclaredRecord {
     /// Relative to the zone, if the record was never written.
     pub(super) name: Box<str>,
     pub(super) is_absolute: bool,
@@ -365,7 +365,7 @@ pub(super) fn zone(resource: &Resource) -> Zone {
     Zone { state, is_partial, has_id: resource.status_str("/zoneID").is_some(), certificates }
 }
 
-fn record(kind: &Kind, resource: &Resource, name: &str) -> Record {
+fn record(kind: &Kind, resource: &Resource, name: &str) -> DeclaredRecord {
     let content = resource.spec_str("/content").or(resource.status_str("/content")).unwrap_or_default();
     let target = match target(kind, resource, TUNNEL_KIND) {
         Some(tunnel) => Target::Tunnel(tunnel),
@@ -378,7 +378,7 @@ fn record(kind: &Kind, resource: &Resource, name: &str) -> Record {
     let is_proxied = resource.spec["proxied"].as_bool().unwrap_or(matches!(target, Target::Tunnel(_)));
     let is_absolute = as_text(&resource.spec["name"]).ends_with('.');
     let zone = self::target(kind, resource, zone_kind());
-    Record { name: name.into(), is_absolute, zone, target, is_proxied }
+    DeclaredRecord { name: name.into(), is_absolute, zone, target, is_proxied }
 }
 
 fn configuration(kind: &Kind, resource: &Resource) -> Option<Configuration> {

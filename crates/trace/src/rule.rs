@@ -11,7 +11,7 @@ use crate::state::Health;
 
 /// A rule of a tunnel.
 #[derive(Debug)]
-pub(super) struct Rule {
+pub(super) struct TracedRule {
     pub(super) tunnel: TunnelSource,
     pub(super) position: usize,
     pub(super) route: Option<MemberId>,
@@ -60,7 +60,7 @@ pub(super) enum Closed {
     IfNew(Health),
 }
 
-impl Rule {
+impl TracedRule {
     /// Whether it does more than reject requests that no route matches.
     pub(super) fn serves(&self) -> bool {
         self.route.is_some() && self.backend != Backend::NotFound

@@ -23,7 +23,7 @@ use crate::passage::{Branch, Passage};
 use crate::people::People;
 use crate::request::{DeclaredRules, Request};
 use crate::result::{Access, Outcome, Trace};
-use crate::rule::{Doubt, Rule};
+use crate::rule::{Doubt, TracedRule};
 use crate::state::{Health, State};
 use crate::way::{Through, Way};
 use crate::{tunnel, worker};
@@ -64,7 +64,7 @@ pub(super) enum Taker<'f> {
     Worker,
     /// Another cluster, or another pool of the load balancer.
     OtherCluster,
-    Rule(&'f Rule),
+    Rule(&'f TracedRule),
     None,
 }
 
@@ -353,7 +353,7 @@ impl<'f> Tracer<'f> {
             admission,
             login_gap: None,
         };
-        let doubt = request.rule.and_then(Rule::doubt).cloned();
+        let doubt = request.rule.and_then(TracedRule::doubt).cloned();
         Some(Followed { trace, login, has_rule: request.rule.is_some(), is_closed, spare_fault, doubt })
     }
 

@@ -11,7 +11,7 @@ use routing::types::SERVICE;
 
 use crate::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Tunnel};
 use crate::link::Link;
-use crate::rule::{Closed, Rule};
+use crate::rule::{Closed, TracedRule};
 use crate::services::{Backend, Service, Slice};
 use crate::state::{Health, State};
 
@@ -106,7 +106,7 @@ fn without_deployment(tunnel: &Tunnel) -> Health {
 }
 
 /// The links for the route of a rule and for its backend.
-pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<Link> {
+pub(super) fn route_links(facts: &Facts, rule: &TracedRule, route: &MemberId) -> Vec<Link> {
     let mut health = facts.held(route).cloned().unwrap_or(Health::OK);
     if facts.surroundings.is_operator_stopped {
         let why = "the operator has no available Pod, so changes are not applied; run `kflare check`";
@@ -124,7 +124,7 @@ pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<L
 }
 
 /// Adds the error that the operator reports of a rule to its [links](route_links).
-pub(super) fn with_reported_error(rule: &Rule, mut links: Vec<Link>) -> Vec<Link> {
+pub(super) fn with_reported_error(rule: &TracedRule, mut links: Vec<Link>) -> Vec<Link> {
     if let (Some(Closed::InCloudflare(error)), Some(route)) = (rule.closed(), links.first_mut()) {
         route.health = error.clone();
     }
@@ -132,7 +132,7 @@ pub(super) fn with_reported_error(rule: &Rule, mut links: Vec<Link>) -> Vec<Link
 }
 
 /// Adds the links of the HTTPRoutes to which a published Gateway passes the requests for a host.
-fn add_published(facts: &Facts, rule: &Rule, gateway: &MemberId, links: &mut Vec<Link>) {
+fn add_published(facts: &Facts, rule: &TracedRule, gateway: &MemberId, links: &mut Vec<Link>) {
     let is_closed = matches!(rule.closed(), Some(Closed::ForLogin(health)) if health.outage.is_some());
     for published in facts.hosts.get(&rule.host).iter().flat_map(|named| &named.published) {
         let failures = published.failures.iter().filter(|(name, _)| *name == *gateway.key.name);
@@ -241,7 +241,7 @@ pub(super) fn no_route(
     facts: &Facts,
     host: &str,
     tunnel: &TunnelSource,
-    rules: &[&Rule],
+    rules: &[&TracedRule],
     are_all: bool,
 ) -> Link {
     let named = facts.hosts.get(host);
@@ -257,7 +257,7 @@ pub(super) fn no_route(
             return Link { object: Some(route.id.clone()), ..Link::new(Step::Route, "none", health) };
         }
     }
-    let is_configured = |rule: &&Rule| {
+    let is_configured = |rule: &&TracedRule| {
         rule.host == host && rule.route.as_ref().is_some_and(|route| route.kind == CONFIGURATION_KIND)
     };
     let has_rule = rules.iter().any(|rule| rule.host == host);

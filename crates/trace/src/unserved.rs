@@ -13,7 +13,7 @@ use routing::source::DeclaredPath;
 use crate::facts::HostFacts;
 use crate::link::Link;
 use crate::result::Trace;
-use crate::rule::{Asks, Rule, Unserved};
+use crate::rule::{Asks, TracedRule, Unserved};
 use crate::services::{Backend, Backends};
 use crate::state::State;
 use crate::tracer::{Taker, Tracer};
@@ -43,7 +43,7 @@ impl Meets {
     }
 
     /// Judges a rule that takes the requests for a path of `host`.
-    fn at_rule(rule: &Rule, host: &str, asked: &DeclaredPath, backends: &Backends) -> Self {
+    fn at_rule(rule: &TracedRule, host: &str, asked: &DeclaredPath, backends: &Backends) -> Self {
         let Path { text, kind, .. } = Path::of_expression(rule.path.as_deref());
         let is_same_path =
             rule.host == host && asked.is_same_path(&DeclaredPath::new(&text, kind, Vec::new()));
@@ -227,7 +227,7 @@ mod tests {
             ("a", "/", path("/(api|auth)/.*", Expression, "api"), OtherBackend),
             ("*", "/", path("/", Prefix, "api"), OtherBackend),
         ] {
-            let rule = Rule {
+            let rule = TracedRule {
                 tunnel: TunnelSource::Default,
                 position: 0,
                 route: None,

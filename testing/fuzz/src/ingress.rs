@@ -9,7 +9,7 @@ use model::path::PathKind;
 use model::{Lookup, protective};
 use routing::source::ingress::expose;
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::assemble;
 use routing::types::{Exposed, ExposureContext, Services};
 use serde_json::{Value, json};
@@ -57,7 +57,7 @@ pub(crate) fn check_literal_paths(exposed: &Exposed) {
 
 pub(crate) fn valid_rules(exposed: &[Arc<Exposed>], live: &[Value]) -> Vec<Value> {
     let assembled = assemble(exposed, live, &RetainedRules::new(), CLUSTER_DOMAIN);
-    let rules: Vec<Value> = assembled.rules.iter().map(Rule::to_json).collect();
+    let rules: Vec<Value> = assembled.rules.iter().map(TunnelRule::to_json).collect();
     if let Err(error) = Configuration::read(&json!({ "ingress": rules })) {
         // Paths that are valid one by one can exceed the model's limit together.
         assert!(error.is_unsure(), "{error}: {rules:?}");

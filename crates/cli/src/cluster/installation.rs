@@ -325,7 +325,8 @@ impl OperatorSettings {
         config.routing = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
         let (lacks_connector, flags) = (self.lacks(Controller::Connector), self.flags.ownership.settings());
-        config.settings = Arc::new(model::Settings { has_tenants, trusted, lacks_connector, ..flags });
+        config.settings =
+            Arc::new(model::ResourceSettings { has_tenants, trusted, lacks_connector, ..flags });
         config.lease = Key::new(&self.namespace, self.flags.scope.leader_election_id);
         config.budgets = Arc::new(Budgets::new(self.flags.cloudflare_rate_limit));
         config.token_reload_file.clone_from(&self.flags.token_reload_file);

@@ -2,7 +2,7 @@
 
 use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};
-use model::Settings;
+use model::ResourceSettings;
 
 use super::scope::namespace;
 
@@ -41,14 +41,14 @@ pub struct OwnershipArguments {
 
 impl OwnershipArguments {
     /// Returns the default settings with these flags applied.
-    pub(crate) fn settings(&self) -> Settings {
+    pub(crate) fn settings(&self) -> ResourceSettings {
         let protects_data = self.protect_data.unwrap_or(self.deletion_guards);
-        Settings {
+        ResourceSettings {
             skips_deletion_guards: !(self.deletion_guards || protects_data),
             skips_data_protection: !protects_data,
             adopts_identical: self.adopt_identical,
             instance_id: self.instance_id.clone().unwrap_or_default(),
-            ..Settings::default()
+            ..ResourceSettings::default()
         }
     }
 }

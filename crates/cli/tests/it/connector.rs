@@ -9,8 +9,8 @@ use http::{Method, Request};
 use http_body_util::{BodyExt, Full};
 use model::Lookup;
 use routing::connector::{
-    Apply, Contention, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner,
-    Replicas, Settings, Step, Target, TokenHash, decide,
+    Apply, ConnectorSettings, Contention, Customization, Decision, LiveObjects, LiveSecret, Location,
+    Migration, Owner, Replicas, Step, Target, TokenHash, decide,
 };
 use sandbox::clock::Clock;
 use sandbox::kubernetes::ApiServer;
@@ -109,7 +109,7 @@ impl Cluster {
     }
 
     /// Takes every step, and gives back how many there were.
-    async fn take_over(&self, settings: &Settings, token: &str) -> usize {
+    async fn take_over(&self, settings: &ConnectorSettings, token: &str) -> usize {
         for taken in 0..STEPS_MAX {
             let standing = self.standing().await;
             match decide(settings, &Lookup::Found(TokenHash::of(token)), &standing, &Contention::default()) {
@@ -174,13 +174,13 @@ fn situations() -> Vec<Value> {
     serde_json::from_str(data).unwrap()
 }
 
-fn settings(situation: &Value, uid: &Value) -> Settings {
+fn settings(situation: &Value, uid: &Value) -> ConnectorSettings {
     let given = &situation["settings"];
     let text = |name: &str| given[name].as_str().unwrap().to_owned();
     let owner = Owner { name: CONTROLLER.to_owned(), uid: uid.as_str().unwrap().to_owned() };
     let owner = (given["owner"] == true).then_some(Lookup::Found(owner));
     let arguments = given["extraArgs"].as_array().unwrap();
-    Settings {
+    ConnectorSettings {
         location: Location::Flags { namespace: NAMESPACE.to_owned(), owner },
         image: None,
         pull_policy: text("pullPolicy"),
@@ -236,7 +236,7 @@ async fn what_the_settings_no_longer_say_goes_with_the_old_controllers_fields() 
     cluster.leave(&full, "first").await;
     let given = settings(&full, &cluster.owner);
     let place = Location::Flags { namespace: NAMESPACE.to_owned(), owner: None };
-    let bare = Settings { customization: None, location: place, ..given };
+    let bare = ConnectorSettings { customization: None, location: place, ..given };
     cluster.take_over(&bare, "first").await;
     let Lookup::Found(deployments) = cluster.standing().await.deployments else { panic!("no Deployment") };
     let (metadata, pod) = (&deployments[0]["metadata"], &deployments[0]["spec"]["template"]["spec"]);

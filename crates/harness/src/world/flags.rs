@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use model::Settings;
+use model::ResourceSettings;
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
 use operator::config::RegistryConfig;
@@ -26,7 +26,7 @@ static ROUTING_KINDS: LazyLock<Vec<&kinds::Kind>> = LazyLock::new(|| {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Flags {
     /// The flags that apply to every resource.
-    pub settings: Settings,
+    pub settings: ResourceSettings,
     /// `--watch-namespaces`.
     pub watched: BTreeSet<String>,
     /// `--watch-selector`, as one label and its value.
@@ -110,7 +110,7 @@ impl Flags {
             .collect()
     }
 
-    fn scaled(&self, factor: f64) -> Settings {
+    fn scaled(&self, factor: f64) -> ResourceSettings {
         let mut settings = self.settings.clone();
         for duration in [&mut settings.rename_grace, &mut settings.token_check_interval] {
             *duration = duration.mul_f64(factor);

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::TableError;
 use crate::project::Kind;
-use crate::table::{Grouping, Ruleset, Settings, Singleton, Update};
+use crate::table::{Grouping, Ruleset, SettingsRoutes, Singleton, Update};
 
 /// Checks that the table has the section that its grouping needs, and that the section is consistent.
 pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
@@ -65,7 +65,7 @@ fn ruleset(kind: &Kind, ruleset: &Ruleset) -> Result<(), TableError> {
     first(kind, "routes.ruleset", problems)
 }
 
-fn settings(kind: &Kind, settings: &Settings) -> Result<(), TableError> {
+fn settings(kind: &Kind, settings: &SettingsRoutes) -> Result<(), TableError> {
     let (table, routes) = (&kind.table, &kind.table.routes);
     let position =
         |name: &String| table.spec.iter().filter(|it| it.wire.is_some()).position(|it| it.name == *name);

@@ -15,7 +15,7 @@ pub(crate) use self::scenarios::scenarios;
 use crate::TableError;
 use crate::project::{Kind, MANAGER};
 use crate::reasons::{self, Reason};
-use crate::table::{Field, Lifecycle, Manager, Purpose, Rule, Type};
+use crate::table::{Field, Lifecycle, Manager, Purpose, Type, ValidationRule};
 
 /// Checks all kinds.
 pub(crate) fn kinds(kinds: &[Kind], manager: &Manager, known: &[Reason]) -> Result<(), TableError> {
@@ -272,7 +272,7 @@ fn sample(kind: &Kind, place: &str, fields: &[Field], given: &Map<String, Value>
 }
 
 // A rule's message is all that a user sees of it: it has to name the field that is wrong.
-fn rules(kind: &Kind, place: &str, rules: &[Rule]) -> Result<(), TableError> {
+fn rules(kind: &Kind, place: &str, rules: &[ValidationRule]) -> Result<(), TableError> {
     for rule in rules {
         let named = rule.message.split_once([':', ' ']).map_or("", |(first, _)| first.trim_end_matches(','));
         let known = named == "spec" || field::names(&kind.table.spec).into_iter().any(|name| name == named);

@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::names::plain_text;
 use crate::project::{Kind, Project};
-use crate::table::{Field, Lifecycle, ListType, Rule, Table, Type};
+use crate::table::{Field, Lifecycle, ListType, Table, Type, ValidationRule};
 
 const KEEPS_UNKNOWN: &str = "x-kubernetes-preserve-unknown-fields";
 
@@ -144,7 +144,7 @@ fn object(fields: &[Field], cost: &str) -> Map<String, Value> {
         let rule = format!("has(self.{escaped}) == has(oldSelf.{escaped})");
         let message =
             format!("{name}: is immutable; delete and recreate the resource to add or remove it{cost}");
-        rules(&mut schema, &[Rule { rule, message }]);
+        rules(&mut schema, &[ValidationRule { rule, message }]);
     }
     schema
 }
@@ -197,12 +197,12 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
     if field.immutable {
         let message =
             format!("{}: is immutable; delete and recreate the resource to change it{cost}", field.name);
-        rules(&mut schema, &[Rule { rule: "self == oldSelf".to_owned(), message }]);
+        rules(&mut schema, &[ValidationRule { rule: "self == oldSelf".to_owned(), message }]);
     }
     // The API server's own message for a pattern shows only the regular expression.
     if let Some((pattern, expected)) = field.pattern.as_ref().zip(field.expected.as_ref()) {
         let rule = format!("self.matches({})", json!(pattern));
-        rules(&mut schema, &[Rule { rule, message: format!("{name}: must be {expected}") }]);
+        rules(&mut schema, &[ValidationRule { rule, message: format!("{name}: must be {expected}") }]);
     }
     rules(&mut schema, &field.rules);
     Value::Object(schema)
@@ -225,7 +225,7 @@ fn integer_format(field: &Field) -> Option<&'static str> {
     (field.type_ == Type::Integer).then_some(if small { "int32" } else { "int64" })
 }
 
-fn rules(schema: &mut Map<String, Value>, rules: &[Rule]) {
+fn rules(schema: &mut Map<String, Value>, rules: &[ValidationRule]) {
     if rules.is_empty() {
         return;
     }

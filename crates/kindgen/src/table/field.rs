@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use super::{List, Rule, yes};
+use super::{List, ValidationRule, yes};
 
 /// The type of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -128,7 +128,7 @@ pub struct Field {
     pub max_properties: Option<u64>,
     /// CEL rules over this field.
     #[serde(default)]
-    pub rules: Vec<Rule>,
+    pub rules: Vec<ValidationRule>,
     /// JSON pointer in Cloudflare's object.
     pub wire: Option<String>,
     /// JSON pointer in a request body, if it differs from `wire`.

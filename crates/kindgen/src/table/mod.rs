@@ -27,7 +27,7 @@ pub use self::routes::{
     Update, Upload, Usage,
 };
 pub use self::samples::{Invalid, Sample, Scenarios, Selftest};
-pub use self::settings::Settings;
+pub use self::settings::SettingsRoutes;
 
 const fn yes() -> bool {
     true
@@ -158,7 +158,7 @@ pub struct Table {
     pub permissions: Vec<Permission>,
     /// CEL rules over the whole spec.
     #[serde(default)]
-    pub rules: Vec<Rule>,
+    pub rules: Vec<ValidationRule>,
     /// Spec fields, in the order of the reference page.
     pub spec: Vec<Field>,
     /// Status fields; `observedGeneration`, `conditions`, `appliedFields`, `adoptedID` and `syncedHash` are added.
@@ -430,7 +430,7 @@ pub struct Identity {
 /// A CEL rule.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Rule {
+pub struct ValidationRule {
     /// The expression.
     pub rule: String,
     /// What the user reads: the field and the fix.

@@ -89,7 +89,7 @@ pub struct Routes {
     /// The document of one resource, for `parent-document` kinds.
     pub whole: Option<Singleton>,
     /// The settings of the parent, for `parent-document` kinds.
-    pub settings: Option<super::Settings>,
+    pub settings: Option<super::SettingsRoutes>,
     /// Set if the objects are API tokens.
     pub token: Option<Token>,
 }

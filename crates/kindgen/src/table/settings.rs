@@ -5,7 +5,7 @@ use serde::Deserialize;
 /// Settings of the parent. If `routes.item` has an `{id}`, each field is at the ID that its `wire` names.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Settings {
+pub struct SettingsRoutes {
     /// JSON pointer to the value in the requests and responses of `routes.item`.
     #[serde(default)]
     pub at: String,

@@ -15,10 +15,10 @@ const PROGRAMS_MAX: usize = 1 << 20;
 
 /// A valid tunnel configuration, with its path expressions compiled for matching requests.
 #[derive(Debug)]
-pub struct Configuration(Vec<Rule>);
+pub struct Configuration(Vec<ParsedRule>);
 
 #[derive(Debug)]
-struct Rule {
+struct ParsedRule {
     hostname: Option<Hostname>,
     path: Option<PathExpression>,
     /// Path of the CA bundle that cloudflared reads for this rule.
@@ -49,7 +49,7 @@ impl Configuration {
         let mut read = Vec::with_capacity(rules.len());
         let mut size = 0;
         for (index, rule) in rules.iter().enumerate() {
-            let rule = Rule::read(rule, index, index + 1 == rules.len(), &defaults)?;
+            let rule = ParsedRule::read(rule, index, index + 1 == rules.len(), &defaults)?;
             size += rule.path.as_ref().map_or(0, PathExpression::size);
             if size > PROGRAMS_MAX {
                 return Err(FieldPath::rule(index, "path").refuse(Cause::TooLarge));
@@ -109,7 +109,7 @@ impl Configuration {
     }
 }
 
-impl Rule {
+impl ParsedRule {
     fn read(rule: &Value, index: usize, last: bool, defaults: &Origin) -> Result<Self, ValidationError> {
         let members = JsonObject::read(rule, FieldPath::rule(index, ""))?;
         let hostname = members.text("hostname")?.unwrap_or_default();

@@ -34,7 +34,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
-    shape: Shape::Settings(Settings {
+    shape: Shape::Settings(SettingsRoutes {
         endpoints: &[
             Endpoint {
                 path: "/zones/{parent}/settings/ssl",

@@ -24,7 +24,7 @@ pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretRe
 pub use self::routes::{
     Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage, ZoneRoutes,
 };
-pub use self::settings::{Endpoint, Settings};
+pub use self::settings::{Endpoint, SettingsRoutes};
 pub use self::shape::{Ruleset, Shape, Singleton, TokenRoute, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};

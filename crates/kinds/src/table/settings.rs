@@ -7,7 +7,7 @@ use crate::json::put;
 
 /// Settings that always exist. Hooks and status fields see them as one document, which has the parent's ID.
 #[derive(Clone, Copy, Debug)]
-pub struct Settings {
+pub struct SettingsRoutes {
     /// The endpoints. One that fills the document's top level comes first.
     pub endpoints: &'static [Endpoint],
     /// Pairs of fields, of which the first is compared and written after a write of the second.
@@ -68,10 +68,10 @@ impl Endpoint {
 impl Kind {
     /// Returns the kind's settings, which are empty unless it has [`Shape::Settings`].
     #[must_use]
-    pub const fn settings(&self) -> Settings {
+    pub const fn settings(&self) -> SettingsRoutes {
         match self.shape {
             Shape::Settings(settings) => settings,
-            _ => Settings { endpoints: &[], after: &[], toggles: &[] },
+            _ => SettingsRoutes { endpoints: &[], after: &[], toggles: &[] },
         }
     }
 

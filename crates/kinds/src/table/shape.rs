@@ -11,7 +11,7 @@ pub enum Shape {
     /// A document that each parent has once.
     Singleton(Singleton),
     /// Settings of the parent, each of which is managed only if the spec names it.
-    Settings(super::Settings),
+    Settings(super::SettingsRoutes),
     /// A rule in a ruleset.
     Ruleset(Ruleset),
     /// Files and settings that are uploaded together.

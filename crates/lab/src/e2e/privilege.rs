@@ -37,7 +37,7 @@ struct Role {
     kind: String,
     metadata: Metadata,
     #[serde(default)]
-    rules: Vec<Rule>,
+    rules: Vec<RoleRule>,
 }
 
 #[derive(Deserialize)]
@@ -48,7 +48,7 @@ struct Metadata {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Rule {
+struct RoleRule {
     api_groups: Vec<String>,
     resources: Vec<String>,
     #[serde(default)]
@@ -68,7 +68,7 @@ pub(super) fn grants(roles: &str) -> anyhow::Result<BTreeSet<Grant>> {
     Ok(grants)
 }
 
-impl Rule {
+impl RoleRule {
     fn grants(&self, namespace: &str) -> Vec<Grant> {
         let every = vec![String::new()];
         let names = if self.resource_names.is_empty() { &every } else { &self.resource_names };

@@ -13,7 +13,7 @@ use kinds::Reason;
 use kinds::names::ADOPTION_POLICY;
 
 pub use self::connection::{Connection, connections, has_standby_resources, poll_interval};
-pub use self::rules::{Rule, Rules};
+pub use self::rules::{FailoverRule, Rules};
 use crate::dns::{Served, Standby};
 use crate::registry::{Cluster, Registry, Relation};
 

@@ -39,14 +39,14 @@ enum Login {
 
 /// One rule of a tunnel.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rule {
+pub struct FailoverRule {
     pub host: Option<String>,
     path: Option<String>,
     answer: Answer,
     login: Login,
 }
 
-impl Rule {
+impl FailoverRule {
     /// Reads the rules of the configuration of the tunnel with this ID, each with its service.
     pub fn read_all<'c>(
         registry: &'c Registry,
@@ -116,7 +116,7 @@ impl Rule {
 /// The rules of one tunnel for the traffic that moves together, in cloudflared's order.
 #[derive(Clone, Debug, Default)]
 pub struct Rules {
-    pub list: Vec<Rule>,
+    pub list: Vec<FailoverRule>,
     /// The namespaces of the backends. `None` unless hosts belong to namespaces.
     pub namespaces: Option<BTreeSet<String>>,
 }
@@ -124,12 +124,12 @@ pub struct Rules {
 impl Rules {
     /// Stands for traffic that no rule decides, such as that of a private route.
     pub fn unneeded() -> Self {
-        let all = Rule { host: None, path: None, answer: Answer::Backend, login: Login::None };
+        let all = FailoverRule { host: None, path: None, answer: Answer::Backend, login: Login::None };
         Self { list: vec![all], namespaces: None }
     }
 
     fn with(&self, answer: Answer) -> BTreeSet<Place<'_>> {
-        self.list.iter().filter(|rule| rule.answer == answer).map(Rule::place).collect()
+        self.list.iter().filter(|rule| rule.answer == answer).map(FailoverRule::place).collect()
     }
 
     /// The places that have a backend.
@@ -147,16 +147,16 @@ impl Rules {
         self.list
             .iter()
             .filter(|rule| matches!(rule.login, Login::Pending | Login::Registered))
-            .map(Rule::place)
+            .map(FailoverRule::place)
     }
 
     /// Returns the rules that may answer a request without the login that the `serving` ones ask for. A failing rule counts,
     /// because its Service can appear at any time.
-    fn without_login_of(&self, serving: &Self) -> impl Iterator<Item = &Rule> {
+    fn without_login_of(&self, serving: &Self) -> impl Iterator<Item = &FailoverRule> {
         let protected =
             Vec::from_iter(serving.list.iter().enumerate().filter(|(_, rule)| rule.login != Login::None));
         let candidates = if self.list == serving.list { &[] } else { self.list.as_slice() };
-        let opens = move |(own_position, public): &(usize, &Rule)| {
+        let opens = move |(own_position, public): &(usize, &FailoverRule)| {
             protected.iter().any(|(position, protected)| {
                 // An earlier rule of either tunnel that gets all of their common requests is judged in its own turn.
                 let mut earlier = serving.list[..*position].iter().chain(&self.list[..*own_position]);
@@ -174,10 +174,11 @@ impl Rules {
     /// Returns the [`Registry::missing_login`] of each rule that lacks a login of the `serving` ones. One that is `noted` still
     /// counts after the serving tunnel has withdrawn its requests, until these rules get another login.
     pub fn missing_logins(&self, serving: &Self, registry: &Registry, noted: &[u64]) -> BTreeSet<u64> {
-        let protected = self.list.iter().filter(|rule| rule.is_protected()).map(Rule::place);
+        let protected = self.list.iter().filter(|rule| rule.is_protected()).map(FailoverRule::place);
         let logins = BTreeSet::from_iter(protected);
-        let hash =
-            |rule: &Rule| registry.missing_login([rule.place()].into_iter().chain(logins.iter().copied()));
+        let hash = |rule: &FailoverRule| {
+            registry.missing_login([rule.place()].into_iter().chain(logins.iter().copied()))
+        };
         let mut missing =
             BTreeSet::from_iter(self.without_login_of(serving).take(MISSING_LOGINS_MAX).map(hash));
         for rule in self.list.iter().filter(|rule| !noted.is_empty() && rule.is_public()) {
@@ -208,7 +209,7 @@ mod tests {
         let (config, registry) =
             (json!({ "ingress": Vec::from_iter(text.split(' ').map(rule)) }), Registry::default());
         Rules {
-            list: Rule::read_all(&registry, "t", &config).map(|(rule, _)| rule).collect(),
+            list: FailoverRule::read_all(&registry, "t", &config).map(|(rule, _)| rule).collect(),
             namespaces: None,
         }
     }

@@ -8,7 +8,7 @@ use kinds::names::REGISTRY_LABEL;
 use serde_json::{Value, json};
 
 use super::reading::whole_seconds;
-use super::record::{Content, Header, Record};
+use super::record::{Content, Header, RegistryRecord};
 use super::{Cluster, Entry, Registry, entry};
 use crate::limits::{
     PEER_ANSWERS_WITHIN, PEER_RENEWAL, REGISTRY_ALIVE, REGISTRY_ENTRIES_IN_FIRST_RECORD,
@@ -28,7 +28,7 @@ pub struct Change {
 }
 
 impl Change {
-    fn delete(record: &Record) -> Self {
+    fn delete(record: &RegistryRecord) -> Self {
         Self { list: "deletes", item: json!({ "id": record.id }) }
     }
 
@@ -42,7 +42,7 @@ impl Change {
 /// One of this cluster's records as it should be.
 struct Slot<'r> {
     /// `None` for a new record.
-    record: Option<&'r Record>,
+    record: Option<&'r RegistryRecord>,
     name: String,
     entries: Vec<Entry>,
 }

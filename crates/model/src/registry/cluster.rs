@@ -9,7 +9,7 @@ use kinds::names::TAKE_FROM;
 
 use super::Role;
 use super::entry::{self, Entry};
-use super::record::{Header, Record};
+use super::record::{Header, RegistryRecord};
 
 /// Identifies this cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,12 +63,12 @@ pub struct Cluster {
     pub entries: BTreeSet<Entry>,
     /// The [`Entry::resource`] of each resource that has adopted an object.
     pub(super) adopters: BTreeSet<(u64, u32)>,
-    pub(super) records: Vec<Record>,
+    pub(super) records: Vec<RegistryRecord>,
 }
 
 impl Cluster {
     /// The newest record has the current owner and name.
-    pub(super) fn from_records(id: &str, records: Vec<Record>) -> Self {
+    pub(super) fn from_records(id: &str, records: Vec<RegistryRecord>) -> Self {
         let contents = || records.iter().filter_map(|record| record.content.as_ref().ok());
         let entries = BTreeSet::from_iter(contents().flat_map(|content| &content.entries).copied());
         let adopters =

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use kinds::json::items;
 use serde_json::Value;
 
-use super::record::{Header, Record};
+use super::record::{Header, RegistryRecord};
 use super::{Cluster, Registry};
 use crate::limits::{READS_MAY_LAG, REGISTRY_ALIVE, RENEWAL_OVERDUE};
 
@@ -14,9 +14,9 @@ impl Registry {
     /// Replaces what is known with a list of the records. With `keeps_own`, this cluster's stay as they are, because a
     /// list may not show a recent write.
     pub fn fold(&mut self, listed: impl Iterator<Item = Value>, keeps_own: bool) {
-        let listed = Vec::from_iter(listed.map(|record| Record::parse(&record)));
+        let listed = Vec::from_iter(listed.map(|record| RegistryRecord::parse(&record)));
         let own_id = self.identity.id.clone();
-        let is_own = |record: &Record| record.cluster_id() == own_id;
+        let is_own = |record: &RegistryRecord| record.cluster_id() == own_id;
         let keeps_own = keeps_own && !self.shows_loss(&listed);
         let (had_header, held_by_peers) = (self.own_header().is_some(), self.objects_of_peers());
 
@@ -35,14 +35,14 @@ impl Registry {
     /// Applies a list of every cluster's first record. Returns false, and changes nothing, unless it shows only renewals.
     #[must_use]
     pub fn fold_renewals(&mut self, listed: impl Iterator<Item = Value>, keeps_own: bool) -> bool {
-        let mut listed = Vec::from_iter(listed.map(|record| Record::parse(&record)));
+        let mut listed = Vec::from_iter(listed.map(|record| RegistryRecord::parse(&record)));
         let own_id = self.identity.id.clone();
         let skips_own = self.is_simulated || (keeps_own && !self.shows_loss(&listed));
         let is_compared =
-            |record: &Record| record.is_first() && !(skips_own && record.cluster_id() == own_id);
+            |record: &RegistryRecord| record.is_first() && !(skips_own && record.cluster_id() == own_id);
         listed.retain(is_compared);
         let known = Vec::from_iter(self.records().filter(|record| is_compared(record)));
-        let is_known = |new: &Record| known.iter().any(|old| is_renewal(old, new));
+        let is_known = |new: &RegistryRecord| known.iter().any(|old| is_renewal(old, new));
         if known.len() != listed.len() || !listed.iter().all(is_known) {
             return false;
         }
@@ -62,13 +62,14 @@ impl Registry {
         for replaced in items(request, "deletes").iter().chain(items(request, "patches")) {
             records.retain(|record| replaced["id"] != record.id);
         }
-        records.extend(items(result, "patches").iter().chain(items(result, "posts")).map(Record::parse));
+        records
+            .extend(items(result, "patches").iter().chain(items(result, "posts")).map(RegistryRecord::parse));
         self.set_records(records);
         self.note_renewal();
     }
 
     /// Returns true if a list lacks all records of this cluster, although they are too old for a list that lags.
-    fn shows_loss(&self, listed: &[Record]) -> bool {
+    fn shows_loss(&self, listed: &[RegistryRecord]) -> bool {
         self.own().is_some()
             && self.up + READS_MAY_LAG <= self.now
             && listed.iter().all(|record| record.cluster_id() != self.identity.id)
@@ -122,15 +123,15 @@ impl Registry {
         self.records().count()
     }
 
-    fn records(&self) -> impl Iterator<Item = &Record> {
+    fn records(&self) -> impl Iterator<Item = &RegistryRecord> {
         self.clusters.iter().flat_map(|cluster| &cluster.records)
     }
 
-    fn take_records(&mut self) -> Vec<Record> {
+    fn take_records(&mut self) -> Vec<RegistryRecord> {
         std::mem::take(&mut self.clusters).into_iter().flat_map(|cluster| cluster.records).collect()
     }
 
-    fn set_records(&mut self, mut records: Vec<Record>) {
+    fn set_records(&mut self, mut records: Vec<RegistryRecord>) {
         records.sort_by(|one, other| {
             (one.cluster_id(), &one.name, &one.id).cmp(&(other.cluster_id(), &other.name, &other.id))
         });
@@ -142,8 +143,8 @@ impl Registry {
 }
 
 /// Returns true if two versions of a first record differ at most in `alive` and `up`.
-fn is_renewal(old: &Record, new: &Record) -> bool {
-    let lasting = |record: &Record| {
+fn is_renewal(old: &RegistryRecord, new: &RegistryRecord) -> bool {
+    let lasting = |record: &RegistryRecord| {
         let content = record.content.as_ref().ok()?;
         let header = Header { up: Timestamp::UNIX_EPOCH, ..content.header? };
         Some((record.id.clone(), content.owner.clone(), content.cluster.clone(), header))

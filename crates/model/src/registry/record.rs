@@ -35,7 +35,7 @@ pub fn ignored_warning(records: &Items, own_zone: Option<&str>) -> Option<String
     const LABEL: &str = "._kflare.";
     let candidates = (0..records.len()).filter(|at| records.text(*at).is_some_and(|it| it.contains(LABEL)));
     let found = candidates.filter_map(|at| {
-        let Record { name, content, .. } = Record::parse(&records.get(at)?);
+        let RegistryRecord { name, content, .. } = RegistryRecord::parse(&records.get(at)?);
         Some((name.split_once(LABEL)?.1.to_owned(), content.ok()?.owner))
     });
     let (zone, owner) =
@@ -54,7 +54,7 @@ pub fn ignored_warning(records: &Items, own_zone: Option<&str>) -> Option<String
 
 /// One TXT record of the registry, named `NUMBER.CLUSTER_ID._kflare.ZONE`.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Record {
+pub(super) struct RegistryRecord {
     pub(super) id: String,
     pub(super) name: String,
     /// The error says why the record cannot be parsed, and follows its name in a message.
@@ -97,7 +97,7 @@ impl Header {
     }
 }
 
-impl Record {
+impl RegistryRecord {
     /// Parses a record as Cloudflare returns it.
     pub(super) fn parse(record: &Value) -> Self {
         let name = record["name"].as_str().unwrap_or_default();

@@ -23,7 +23,7 @@ use std::sync::{Arc, OnceLock};
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 pub use model::version::{Source, is_newer};
-use model::{CreateIntent, Lookup, MemberId, Settings};
+use model::{CreateIntent, Lookup, MemberId, ResourceSettings};
 use routing::publisher::Sources;
 use routing::publisher::sources::uses;
 
@@ -105,7 +105,7 @@ pub struct Cache {
     /// The objects and addresses that DNSPublishers and DNSRecords use.
     pub(crate) sources: Sources,
     /// The flags that apply to every resource.
-    pub(crate) settings: Arc<Settings>,
+    pub(crate) settings: Arc<ResourceSettings>,
     /// The watched resources that the scope excludes.
     unwatched: BTreeMap<MemberId, unwatched::Excluded>,
     /// The same resources, by the hashes of what they use.

@@ -19,7 +19,7 @@ use super::managers::{attributed, drift};
 use super::manifests::{self, Preserved};
 use super::migration::{has_other_manager, migrated};
 use super::removal::{former, removal};
-use super::settings::{Layout, Replicas, Settings};
+use super::settings::{ConnectorSettings, Layout, Replicas};
 use super::step::{Apply, Difference, Migration, Step, Target};
 
 /// The next action for a connector.
@@ -51,7 +51,7 @@ impl fmt::Display for Decision {
 /// An object is skipped while all of its differences are in fields that `contention` backs off from.
 #[must_use]
 pub fn decide(
-    settings: &Settings,
+    settings: &ConnectorSettings,
     token: &Lookup<TokenHash>,
     standing: &LiveObjects,
     contention: &Contention,
@@ -71,7 +71,7 @@ pub fn decide(
 
 /// The inputs of a decision, after all required reads have succeeded.
 struct Connector<'a> {
-    settings: &'a Settings,
+    settings: &'a ConnectorSettings,
     layout: Layout,
     secret: Option<&'a LiveSecret>,
     deployment: Option<&'a Value>,
@@ -82,7 +82,7 @@ struct Connector<'a> {
 
 impl<'a> Connector<'a> {
     fn read(
-        settings: &'a Settings,
+        settings: &'a ConnectorSettings,
         layout: Layout,
         token: &Lookup<TokenHash>,
         standing: &'a LiveObjects,

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::availability::Pods;
 use super::removal::removal;
-use super::settings::{Layout, Location, Replicas, Settings};
+use super::settings::{ConnectorSettings, Layout, Location, Replicas};
 use super::step::{Removal, Target};
 
 /// Returns whether a Deployment is the interim one.
@@ -24,7 +24,7 @@ fn usual(deployments: &[Value]) -> Option<&Value> {
 }
 
 /// Completes the settings with what the usual Deployment has and the flags do not say: its image, and its scale.
-pub fn inherit(settings: &mut Settings, deployments: &[Value]) {
+pub fn inherit(settings: &mut ConnectorSettings, deployments: &[Value]) {
     let Some(usual) = usual(deployments) else { return };
     if settings.image.is_none() {
         settings.image = usual["metadata"]["annotations"][names::CONNECTOR_IMAGE].as_str().map(str::to_owned);

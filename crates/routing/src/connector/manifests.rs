@@ -10,7 +10,7 @@ use super::decide::name_of;
 use super::image::has_moving_tag;
 use super::live::{TokenHash, hex, is_lagging};
 use super::revision::{Revision, keeps_pods, rollout};
-use super::settings::{Layout, Replicas, Settings};
+use super::settings::{ConnectorSettings, Layout, Replicas};
 use super::subset::is_empty;
 use super::template::{fill, image, template};
 
@@ -47,7 +47,7 @@ pub(super) fn secret(layout: &Layout) -> Value {
 
 /// Builds the Deployment. The Pod template gets the current defaults unless they alone would restart the live Pods.
 pub(super) fn deployment(
-    settings: &Settings,
+    settings: &ConnectorSettings,
     layout: &Layout,
     live: Option<&Value>,
     carried: &Preserved,
@@ -67,7 +67,7 @@ pub(super) fn deployment(
 }
 
 /// Returns the revision of the live Pods if they can keep running, and otherwise the current one.
-fn revision(settings: &Settings, layout: &Layout, live: &Value, carried: &Preserved) -> Revision {
+fn revision(settings: &ConnectorSettings, layout: &Layout, live: &Value, carried: &Preserved) -> Revision {
     let revision = Revision::of(live);
     // With a moving tag, any new Pod may get a cloudflared that normalizes paths by default.
     let is_urgent = settings.serves_routes && has_moving_tag(image(settings, layout, Some(live)));
@@ -82,7 +82,7 @@ fn revision(settings: &Settings, layout: &Layout, live: &Value, carried: &Preser
 }
 
 fn deployment_of(
-    settings: &Settings,
+    settings: &ConnectorSettings,
     layout: &Layout,
     live: Option<&Value>,
     carried: &Preserved,
@@ -153,7 +153,7 @@ fn metadata<'a>(layout: &Layout, name: &str, labels: impl IntoIterator<Item = (&
 ///
 /// An old Pod normally stays until its replacement is available. Under required anti-affinity the replacement may fit
 /// on no node until an old Pod is gone.
-fn strategy(settings: &Settings, template: &Value, live: Option<&Value>) -> Value {
+fn strategy(settings: &ConnectorSettings, template: &Value, live: Option<&Value>) -> Value {
     let given = settings.customization.as_ref().and_then(Customization::strategy);
     let mut strategy = given.cloned().unwrap_or_default();
     fill(&mut strategy, &json!({ "type": "RollingUpdate" }));

@@ -1,7 +1,7 @@
 //! Plans the Kubernetes objects that run cloudflared (the connector) for a tunnel.
 //!
 //! A connector consists of a Secret with the tunnel token, a Deployment and, for a Tunnel resource, a
-//! PodDisruptionBudget. They are built from [`Settings`] and written with server-side apply. The functions here are
+//! PodDisruptionBudget. They are built from [`ConnectorSettings`] and written with server-side apply. The functions here are
 //! pure: they take the settings and the live objects and return one step. The caller executes the step, replaces the
 //! live object with the response, and calls again until no step is left.
 //!
@@ -49,7 +49,7 @@ pub use self::lag::Lag;
 pub use self::live::{LiveObjects, LiveSecret, TokenHash};
 pub use self::predecessor::{inline_token, predecessor};
 pub use self::removal::{remove, stop};
-pub use self::settings::{Location, Owner, Replicas, Settings};
+pub use self::settings::{ConnectorSettings, Location, Owner, Replicas};
 pub use self::step::{Apply, Difference, Migration, Removal, Step, Target};
 pub use self::subset::quantity;
 pub use self::warnings::{lag_warning, maintenance_warnings, normalization_warning, unmanaged_warning};

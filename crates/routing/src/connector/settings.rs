@@ -13,7 +13,7 @@ const NAME_MAX: usize = 253 - 11;
 
 /// A connector's configuration, taken from command-line flags or from a Tunnel resource.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Settings {
+pub struct ConnectorSettings {
     /// The tunnel that the connector serves.
     pub location: Location,
     /// The cloudflared container image. With `None`, an existing connector keeps its image and a new one gets the

@@ -10,7 +10,7 @@ use super::customization::add_missing;
 use super::live::container_of;
 use super::managers::{is_only_ours, was_migrated};
 use super::revision::{Revision, owns_container_field};
-use super::settings::{Layout, Settings};
+use super::settings::{ConnectorSettings, Layout};
 
 /// The user of Cloudflare's image. Older images name it, and the kubelet can only verify that a number is not root.
 const USER: u32 = 65_532;
@@ -24,7 +24,11 @@ const EARLIER_START_SECONDS: u32 = 120;
 /// Returns the image to run: the configured one, else the one that the connector has, else the default.
 ///
 /// The annotation is preferred to the container, whose image a user may have edited or an admission policy rewritten.
-pub(super) fn image<'a>(settings: &'a Settings, layout: &Layout, live: Option<&'a Value>) -> &'a str {
+pub(super) fn image<'a>(
+    settings: &'a ConnectorSettings,
+    layout: &Layout,
+    live: Option<&'a Value>,
+) -> &'a str {
     let kept = live.and_then(|live| {
         let recorded =
             live["metadata"]["annotations"][names::CONNECTOR_IMAGE].as_str().filter(|_| !was_migrated(live));
@@ -35,7 +39,7 @@ pub(super) fn image<'a>(settings: &'a Settings, layout: &Layout, live: Option<&'
 
 /// Builds the template, without the token version.
 pub(super) fn template(
-    settings: &Settings,
+    settings: &ConnectorSettings,
     layout: &Layout,
     live: Option<&Value>,
     revision: Revision,
@@ -101,7 +105,7 @@ fn yield_probes(template: &mut Value, live: &Value, layout: &Layout) {
     });
 }
 
-fn container(settings: &Settings, layout: &Layout, image: &str) -> Value {
+fn container(settings: &ConnectorSettings, layout: &Layout, image: &str) -> Value {
     let mut command = vec!["cloudflared", "--protocol", &settings.protocol, "--no-autoupdate", "tunnel"];
     command.extend(settings.extra_args.iter().map(String::as_str));
     let metrics = format!("0.0.0.0:{}", key::METRICS_PORT);

@@ -14,7 +14,7 @@ use super::Index;
 use super::last_sync::RuleInputs;
 use super::tunnel_source::TunnelSource;
 use super::view::{Routed, RoutingView};
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::types::{Exposed, RouteState, Wakes, forwards};
 
 impl Index {
@@ -36,7 +36,7 @@ impl Index {
         &self,
         view: &RoutingView,
         source: &TunnelSource,
-        rules: &[Rule],
+        rules: &[TunnelRule],
     ) -> Option<RuleInputs> {
         let mut tunnels = self.memory.served.values().filter(|served| served.tunnel.is_some());
         if tunnels.nth(1).is_none() || self.is_preview() || view.balanced.contains_key(source) {

@@ -18,7 +18,7 @@ use super::tunnel_source::TunnelSource;
 use super::wakes::{may_name, texts_of_host};
 use crate::source::{RouteSource, member_of};
 use crate::tunnel::opened::{Opened, checked, opened, protected};
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::types::login_paths::Addresses;
 use crate::types::{Application, Notice, Severity, Wakes};
 
@@ -100,7 +100,7 @@ impl Index {
         &mut self,
         source: &TunnelSource,
         before: &[Value],
-        rules: &[Rule],
+        rules: &[TunnelRule],
         wakes: &mut Wakes,
     ) {
         let synced = self.of(source).and_then(|one| one.rules.synced.as_deref()).unwrap_or_default();

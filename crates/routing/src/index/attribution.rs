@@ -17,7 +17,7 @@ use crate::source::RouteSource;
 use crate::source::access::declared;
 use crate::tunnel::attribution::{id, placeholder};
 use crate::tunnel::live::{LiveRule, RuleOfPath, namespace_of};
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::types::{ANY_ROUTE, Exposed, FAILED, KnownRules, Objects, UNAVAILABLE};
 
 impl Index {
@@ -64,7 +64,7 @@ impl Index {
 pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules {
     let held = view.exposed.iter().map(|one| &one.exposed).filter(|one| one.is_held());
     let held: BTreeSet<_> = held.map(|one| &one.route.key).chain(&last.held).collect();
-    let is_served = |rule: &&Rule| rule.route().is_some_and(|key| !held.contains(key));
+    let is_served = |rule: &&TunnelRule| rule.route().is_some_and(|key| !held.contains(key));
     let rules = last.synced.as_deref().unwrap_or_default().iter().filter(is_served);
     rules.map(|rule| ((rule.host.clone(), rule.path.clone(), rule.service.clone()), false)).collect()
 }

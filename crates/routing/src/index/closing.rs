@@ -8,7 +8,7 @@ use super::view::RoutingView;
 use crate::source::member_of;
 use crate::tunnel::closing::closes;
 use crate::tunnel::handover::RetainedRules;
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::tunnel::rules::assemble;
 
 impl Index {
@@ -35,7 +35,7 @@ impl Index {
         let Some(written) = self.of(source).and_then(|served| served.rules.synced.as_deref()) else {
             return false;
         };
-        let live = Vec::from_iter(written.iter().map(Rule::to_json));
+        let live = Vec::from_iter(written.iter().map(TunnelRule::to_json));
         let domain = &self.settings.config.cluster_domain;
         closes(written, &assemble(&view.through(source), &live, &RetainedRules::new(), domain).rules)
     }

@@ -18,7 +18,7 @@ use super::tunnels::ManagedTunnel;
 use super::view::RoutingView;
 use crate::dns::desired::DesiredHosts;
 use crate::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_rule, is_at_rest};
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::types::{Exposed, Moment, Wakes};
 
 impl Index {
@@ -187,7 +187,7 @@ impl Index {
 /// The hosts that have no rule in a tunnel yet, while a rule without a host would send their requests to another namespace.
 fn unguarded(served: &ManagedTunnel, declared: &DesiredHosts) -> Vec<String> {
     let rules = served.rules.synced.as_deref().unwrap_or_default();
-    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(Rule::route);
+    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(TunnelRule::route);
     let catchers: BTreeSet<&str> = catchers.map(|route| route.namespace.as_str()).collect();
     if catchers.is_empty() {
         return Vec::new();

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::Index;
 use super::tunnel_source::TunnelSource;
 use super::view::RoutingView;
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::tunnel::rules::assemble;
 use crate::types::RouteState;
 use crate::types::login_paths::is_within;
@@ -113,7 +113,7 @@ impl HostRules {
 }
 
 /// A rule whose application is not ready answers with an error, and has no check yet.
-fn shown(rule: &Rule) -> Value {
+fn shown(rule: &TunnelRule) -> Value {
     let mut json = rule.to_json();
     if rule.is_protected {
         kinds::json::put(&mut json, "/originRequest/access/required", json!(true));

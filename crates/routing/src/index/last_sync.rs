@@ -21,7 +21,7 @@ use crate::tunnel::host_ownership::Served;
 use crate::tunnel::live::Url;
 use crate::tunnel::live_paths::LivePath;
 use crate::tunnel::opened::Protected;
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::tunnel::rules::live_rules;
 use crate::types::ca_files::CaFiles;
 use crate::types::{Exposed, Moment, Notice, forwards};
@@ -110,7 +110,7 @@ pub struct LastRulesSync {
     /// The configuration version last written or confirmed. A response with a lower version is stale.
     pub(crate) version: i64,
     /// The rules that were last in sync, used to tell drift from an edit.
-    pub(crate) synced: Option<Box<[Rule]>>,
+    pub(crate) synced: Option<Box<[TunnelRule]>>,
     /// What they were assembled from, if the tunnel is [settled](super::affected).
     pub(crate) settled: Option<RuleInputs>,
     /// The routes that were held then.
@@ -171,7 +171,7 @@ impl KeptBecause {
 impl LastRulesSync {
     /// Whether the rules of a host that is `leaving` have yet to become what its zone decides.
     pub(crate) fn is_leaving(&self, host: &str) -> bool {
-        let serves = |rule: &Rule| rule.host.as_deref() == Some(host) && forwards(&rule.service);
+        let serves = |rule: &TunnelRule| rule.host.as_deref() == Some(host) && forwards(&rule.service);
         match self.leaving.get(host) {
             Some(Leaving::Asked | Leaving::Served | Leaving::Free) => true,
             Some(Leaving::Closed) => self.synced.iter().flatten().any(serves),
@@ -426,7 +426,7 @@ impl OwnedTunnel {
 /// The predicted rules of a tunnel that other clusters have a say in.
 #[derive(Debug)]
 pub(crate) struct SharedRules {
-    pub(crate) rules: Vec<Rule>,
+    pub(crate) rules: Vec<TunnelRule>,
     /// The name of the cluster for which rules are kept.
     pub(crate) kept_for: Option<String>,
 }

@@ -1,6 +1,6 @@
 //! The in-memory state of routing, and the mapping from a watch event to the reconciles it queues.
 //!
-//! The index has three parts: the [`Settings`], the [`WatchedObjects`], and the [`Memory`] that a restart loses.
+//! The index has three parts: the [`RoutingSettings`], the [`WatchedObjects`], and the [`Memory`] that a restart loses.
 //!
 //! Every relevant change increments a *change counter*. A reconcile stores the counter value that it started from, so
 //! comparing two values shows whether its result covers a given edit.
@@ -75,7 +75,7 @@ pub(crate) use self::last_sync::{
 };
 pub(crate) use self::mass_removal::Removal;
 pub use self::memory::Memory;
-pub use self::settings::Settings;
+pub use self::settings::RoutingSettings;
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub use self::stored_marks::blocked_hosts;
 pub use self::token::{CachedToken, TunnelToken};
@@ -92,7 +92,7 @@ use crate::types::{HostOwnership, Objects, Role, RoutingConfig, Wakes, WatchScop
 #[derive(Debug)]
 pub struct Index {
     /// What the flags say.
-    settings: Settings,
+    settings: RoutingSettings,
     /// What the watches have delivered.
     watched: WatchedObjects,
     /// What a restart forgets.
@@ -105,7 +105,7 @@ impl Index {
     pub fn new(config: RoutingConfig) -> Self {
         Self {
             watched: WatchedObjects::new(&config),
-            settings: Settings::new(config),
+            settings: RoutingSettings::new(config),
             memory: Memory::default(),
         }
     }
@@ -126,7 +126,7 @@ impl Index {
     }
 
     /// Changes the settings, and limits the index to the operator's scope. Call it before the first object arrives.
-    pub fn configure(&mut self, scope: Option<WatchScope>, change: impl FnOnce(&mut Settings)) {
+    pub fn configure(&mut self, scope: Option<WatchScope>, change: impl FnOnce(&mut RoutingSettings)) {
         change(&mut self.settings);
         if let Some(scope) = scope {
             self.watched.topology.scope = scope;
@@ -135,7 +135,7 @@ impl Index {
 
     /// What the flags say.
     #[must_use]
-    pub const fn settings(&self) -> &Settings {
+    pub const fn settings(&self) -> &RoutingSettings {
         &self.settings
     }
 

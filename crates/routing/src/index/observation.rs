@@ -15,7 +15,7 @@ use super::preview::{LiveState, Routes, TunnelRoutes};
 use crate::source::RouteSource;
 use crate::source::gateway::objects::GATEWAY;
 use crate::tunnel::change::{Change, change};
-use crate::tunnel::rule::{Rule, Source};
+use crate::tunnel::rule::{Source, TunnelRule};
 use crate::types::{Exposed, Notice, Objects, Role, Severity, SourceSettings, Watched, is_observed};
 
 impl Index {
@@ -130,7 +130,7 @@ pub fn events(
 /// Returns the hosts whose rules would change, with `""` for the rules without a host. `None` if they were not read.
 fn changed_hosts(tunnel: &TunnelRoutes) -> Option<BTreeSet<&str>> {
     let LiveState::Known(live) = &tunnel.live else { return None };
-    let mut by_host: BTreeMap<&str, (Vec<&Value>, Vec<Rule>)> = BTreeMap::new();
+    let mut by_host: BTreeMap<&str, (Vec<&Value>, Vec<TunnelRule>)> = BTreeMap::new();
     for rule in live {
         by_host.entry(rule["hostname"].as_str().unwrap_or_default()).or_default().0.push(rule);
     }
@@ -152,7 +152,7 @@ fn differences(
     let among = |changed: &BTreeSet<&str>| -> Vec<String> {
         one.hosts.iter().flatten().filter(|host| changed.contains(host.as_str())).cloned().collect()
     };
-    let is_its = |rule: &Rule| {
+    let is_its = |rule: &TunnelRule| {
         rule.host.is_none()
             && matches!(&rule.source, Source::Declared(key) | Source::Last(Some(key)) if *key == one.route.key)
     };

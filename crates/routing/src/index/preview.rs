@@ -29,7 +29,7 @@ use crate::tunnel::handover::RetainedRules;
 use crate::tunnel::host_ownership;
 use crate::tunnel::migration::{RoutingChange, routing_changes};
 use crate::tunnel::opened::{Opened, Protected, checked, opened, protected};
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::tunnel::rules::{assemble, live_rules};
 use crate::types::{DefaultTunnelAccess, Exposed, Notice, Selection};
 
@@ -58,7 +58,7 @@ pub struct TunnelRoutes {
     /// The routes routed through the tunnel, each with the result for its paths.
     pub exposed: Vec<Arc<Exposed>>,
     /// The desired rules, in order.
-    pub rules: Vec<Rule>,
+    pub rules: Vec<TunnelRule>,
     /// The current rules in Cloudflare.
     pub live: LiveState<Vec<Value>>,
     /// Whether the live rules are managed by something else. They are then kept, and the tunnel's routes get a warning.

@@ -9,7 +9,7 @@ use crate::types::{KnownRules, RoutingConfig};
 
 /// The settings of routing.
 #[derive(Debug)]
-pub struct Settings {
+pub struct RoutingSettings {
     /// The configuration of the controller.
     pub config: Arc<RoutingConfig>,
     /// The value of `--deletion-guards`.
@@ -29,7 +29,7 @@ pub struct Settings {
     pub(crate) replaces_request: bool,
 }
 
-impl Settings {
+impl RoutingSettings {
     pub(super) fn new(config: RoutingConfig) -> Self {
         Self {
             config: Arc::new(config),

@@ -9,7 +9,7 @@ use kinds::{Resource, duration, names};
 use model::unknown_annotation::UnknownAnnotation;
 use model::{protective, selector};
 
-use super::settings::Settings;
+use super::settings::PublisherSettings;
 use super::source::RecordSet;
 use super::source_kinds::DNS_ENDPOINT;
 use crate::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
@@ -92,7 +92,7 @@ impl HostnameSource {
 pub(super) fn attributes<'v>(
     value_of: impl Fn(&str) -> Option<&'v str>,
     ttl: Option<&str>,
-    settings: &Settings,
+    settings: &PublisherSettings,
 ) -> Result<RecordSet, String> {
     let [proxied, comment, tags] = ATTRIBUTES.map(value_of);
     let proxied = match proxied {

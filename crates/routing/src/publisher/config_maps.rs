@@ -11,7 +11,7 @@ use model::yaml::{self, Booleans};
 use model::{Lookup, followed};
 use serde_json::Value;
 
-use super::settings::{KeyRef, Settings};
+use super::settings::{KeyRef, PublisherSettings};
 use super::targets::normalized;
 use crate::types::{SERVICE, Watched};
 
@@ -56,7 +56,7 @@ impl ConfigMaps {
     #[must_use]
     pub fn parse(publisher: &Resource, read: impl Fn(&Key) -> Lookup<Arc<Data>>) -> Self {
         let mut parsed = Self::default();
-        let Ok(settings) = Settings::of(publisher) else { return parsed };
+        let Ok(settings) = PublisherSettings::of(publisher) else { return parsed };
         for reference in &settings.config_maps {
             let (key, found) = (reference.object(), read(&reference.object()));
             let metadata = found.found().map(|data| data.metadata.clone()).unwrap_or_default();

@@ -15,7 +15,7 @@ use super::annotations::{self, ATTRIBUTES, FilteredAnnotations, HostnameSource, 
 use super::config_maps::ConfigMaps;
 use super::gateways::{Gateways, HostTargets, RouteHosts};
 use super::listed;
-use super::settings::Settings;
+use super::settings::PublisherSettings;
 use super::source::Source;
 use super::source_kinds::DNS_ENDPOINT;
 use super::sources::{Namespaces, Sources, addresses};
@@ -26,14 +26,14 @@ use crate::types::SERVICE;
 /// Returns what the objects of a DNSPublisher ask for. Nothing if its spec is invalid.
 #[must_use]
 pub fn sources_of(publisher: &Resource, sources: &Sources, namespaces: &Namespaces) -> Vec<Source> {
-    let Ok(mut settings) = Settings::of(publisher) else { return Vec::new() };
+    let Ok(mut settings) = PublisherSettings::of(publisher) else { return Vec::new() };
     let config_maps = sources.config_maps.get(&publisher.key());
     translate(&mut settings, sources, config_maps, namespaces, &FilteredAnnotations::default())
 }
 
 /// Completes the settings with the default targets of a ConfigMap, and returns what each selected object asks for, oldest first.
 pub(super) fn translate(
-    settings: &mut Settings,
+    settings: &mut PublisherSettings,
     sources: &Sources,
     config_maps: Option<&ConfigMaps>,
     namespaces: &Namespaces,
@@ -58,7 +58,7 @@ pub(super) fn translate(
 /// Translates the objects of one kind.
 struct Translator<'a> {
     kind: &'static str,
-    settings: &'a Settings,
+    settings: &'a PublisherSettings,
     filters: &'a Filters,
     filtered: &'a FilteredAnnotations,
     gateways: &'a Gateways<'a>,

@@ -14,7 +14,7 @@ use model::{listed, remove};
 
 use super::annotations::split;
 use super::endpoints::sources_of;
-use super::settings::Settings;
+use super::settings::PublisherSettings;
 use super::source::{RecordSet, Source};
 use super::sources::{Namespaces, Sources};
 use super::targets::has_target;
@@ -36,7 +36,7 @@ impl Hidden {
     /// `selected` is what the objects ask for with all filters.
     pub(super) fn find(
         publisher: &Resource,
-        settings: &Settings,
+        settings: &PublisherSettings,
         selected: &[Source],
         sources: &Sources,
         namespaces: &Namespaces,

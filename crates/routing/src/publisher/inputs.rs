@@ -21,7 +21,7 @@ use super::config_maps::ConfigMaps;
 use super::endpoints::translate;
 use super::hidden::Hidden;
 use super::memory::digest;
-use super::settings::Settings;
+use super::settings::PublisherSettings;
 use super::source::Source;
 use super::sources::{Namespaces, Sources, uses};
 use super::{listed, tenants, unmatched};
@@ -54,7 +54,7 @@ pub struct ClusterState<'a> {
 /// The inputs of one reconcile, apart from what it reads in Cloudflare.
 pub(super) struct Inputs {
     pub(super) publisher: RouteKey,
-    pub(super) settings: Settings,
+    pub(super) settings: PublisherSettings,
     /// Oldest first.
     pub(super) sources: Vec<Source>,
     /// The warnings about filters that name something that the cluster does not have.
@@ -91,7 +91,8 @@ impl Inputs {
     /// Fails if nothing can be published.
     pub(super) fn new(member: &Member, cluster: ClusterState<'_>) -> Result<Self, Hold> {
         let object = &member.object;
-        let mut settings = Settings::of(object).map_err(|why| Hold::new(Reason::InvalidSpec, why))?;
+        let mut settings =
+            PublisherSettings::of(object).map_err(|why| Hold::new(Reason::InvalidSpec, why))?;
         ensure_sources_are_listed(member, &cluster)?;
         let shares_records = check_older_publishers(member, &settings, &cluster)?;
         let holders = holders(&cluster)?;
@@ -231,7 +232,7 @@ fn ensure_sources_are_listed(member: &Member, cluster: &ClusterState<'_>) -> Res
 /// Returns true if an older publisher has the same records. Fails if both would write them.
 fn check_older_publishers(
     member: &Member,
-    settings: &Settings,
+    settings: &PublisherSettings,
     cluster: &ClusterState<'_>,
 ) -> Result<bool, Hold> {
     let age = |publisher: &Resource| (publisher.metadata.creation_timestamp, publisher.key());
@@ -241,7 +242,7 @@ fn check_older_publishers(
         if age(&other) >= age(&member.object) {
             continue;
         }
-        let collides = match Settings::of(&other) {
+        let collides = match PublisherSettings::of(&other) {
             Ok(theirs) => theirs.collides_with(settings),
             // The domains of an invalid spec are unknown, so they may be the same.
             Err(_) => ["/registry/ownerID", "/accountRef/name"]

@@ -10,12 +10,12 @@ use model::dns::zone::{Zone, zone_of};
 
 use super::annotations::attributes;
 use super::config_maps::{CONFIG_MAP, ListedRecord, RecordList};
-use super::settings::{Settings, TYPES};
+use super::settings::{PublisherSettings, TYPES};
 use super::source::{RecordSet, Source};
 use super::targets::Target;
 
 /// Returns what a ConfigMap asks for. If its list is unknown, the records that were made for it stay.
-pub(super) fn translate(list: &RecordList, settings: &Settings) -> Source {
+pub(super) fn translate(list: &RecordList, settings: &PublisherSettings) -> Source {
     let mut source = Source::new(CONFIG_MAP.kind, &list.object);
     let records = match &list.records {
         Ok(records) => records,
@@ -60,7 +60,7 @@ pub(super) fn check_zones(source: &mut Source, zones: &[Zone]) {
 /// Adds the records of one name and type.
 fn add(
     source: &mut Source,
-    settings: &Settings,
+    settings: &PublisherSettings,
     host: &str,
     kind: &str,
     records: &[&ListedRecord],
@@ -103,7 +103,7 @@ fn add(
 }
 
 /// Returns the default targets for a record without content.
-fn default_targets(settings: &Settings, kind: &str) -> Result<Vec<String>, String> {
+fn default_targets(settings: &PublisherSettings, kind: &str) -> Result<Vec<String>, String> {
     let mut targets = settings.spec.default_targets.clone();
     targets.retain(|target| type_of(target) == kind);
     if targets.is_empty() {
@@ -115,7 +115,7 @@ fn default_targets(settings: &Settings, kind: &str) -> Result<Vec<String>, Strin
 }
 
 /// Returns the TTL and the proxy setting, which all records of one name and type must share, and the first one's comment.
-fn common_attributes(records: &[&ListedRecord], settings: &Settings) -> Result<RecordSet, String> {
+fn common_attributes(records: &[&ListedRecord], settings: &PublisherSettings) -> Result<RecordSet, String> {
     let mut common: Option<RecordSet> = None;
     for record in records {
         let value_of = |name: &str| match name {

@@ -3,11 +3,11 @@
 use model::dns::external_dns::OwnershipTxt;
 use model::dns::{LiveRecord, ZoneRecords};
 
-use super::settings::{Settings, TYPES};
+use super::settings::{PublisherSettings, TYPES};
 
 /// The records of one zone, as one publisher sees them.
 pub(super) struct LiveZone<'r> {
-    pub(super) settings: &'r Settings,
+    pub(super) settings: &'r PublisherSettings,
     pub(super) zone: &'r ZoneRecords<'r>,
 }
 

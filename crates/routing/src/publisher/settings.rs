@@ -63,7 +63,7 @@ struct TargetsFrom {
 
 /// A valid spec.
 #[derive(Debug)]
-pub(super) struct Settings {
+pub(super) struct PublisherSettings {
     pub(super) spec: Spec,
     pub(super) sources: Vec<(Watched, Filters)>,
     /// The lists of records.
@@ -82,7 +82,7 @@ pub(super) struct Settings {
 
 /// Fails with the message for a DNSPublisher that has an invalid spec.
 pub fn validate(publisher: &Resource) -> Result<(), String> {
-    Settings::of(publisher).map(drop)
+    PublisherSettings::of(publisher).map(drop)
 }
 
 fn invalid_item(field: &str, item: &str, example: &str) -> String {
@@ -146,7 +146,7 @@ fn parse_config_maps(spec: &Spec) -> Result<Vec<KeyRef>, String> {
     }
 }
 
-impl Settings {
+impl PublisherSettings {
     pub(super) fn of(publisher: &Resource) -> Result<Self, String> {
         let mut spec = Spec::deserialize(&publisher.spec).map_err(|error| format!("spec: {error}"))?;
         let null_sources =

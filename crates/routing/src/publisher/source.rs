@@ -11,7 +11,7 @@ use model::published::{Problem, WhyKept};
 use model::{RouteKey, policy};
 
 use super::config_maps::CONFIG_MAP;
-use super::settings::Settings;
+use super::settings::PublisherSettings;
 use super::targets::{Target, has_target, likely_mistake, normalized};
 use crate::types::is_observed;
 
@@ -97,7 +97,7 @@ impl Source {
     /// Adds the record sets of one host.
     pub(super) fn add(
         &mut self,
-        settings: &Settings,
+        settings: &PublisherSettings,
         host: &str,
         targets: Vec<Target<'_>>,
         attributes: &Result<RecordSet, String>,

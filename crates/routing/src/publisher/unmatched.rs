@@ -12,7 +12,7 @@ use kinds::spelling::nearest;
 use model::dns::zone::Zone;
 
 use super::endpoints::class_of;
-use super::settings::Settings;
+use super::settings::PublisherSettings;
 use super::source::Source;
 use super::source_kinds::KINDS;
 use super::sources::{Namespaces, Sources};
@@ -60,7 +60,7 @@ fn missing<'n>(
 }
 
 /// Describes the annotations of external-dns on the publisher itself, and its sources without a value.
-pub(super) fn on_publisher(publisher: &Resource, settings: &Settings) -> Vec<String> {
+pub(super) fn on_publisher(publisher: &Resource, settings: &PublisherSettings) -> Vec<String> {
     let mut all = Vec::from_iter(settings.null_sources.iter().map(|field| {
         format!("spec.sources.{field}: has no value, so nothing of it is published; write `{field}: {{}}`")
     }));
@@ -73,7 +73,11 @@ pub(super) fn on_publisher(publisher: &Resource, settings: &Settings) -> Vec<Str
 }
 
 /// Describes the filters that name something that the cluster does not have.
-pub(super) fn in_cluster(settings: &Settings, sources: &Sources, namespaces: &Namespaces) -> Vec<Unmatched> {
+pub(super) fn in_cluster(
+    settings: &PublisherSettings,
+    sources: &Sources,
+    namespaces: &Namespaces,
+) -> Vec<Unmatched> {
     if sources.is_partial {
         return Vec::new();
     }
@@ -113,7 +117,7 @@ pub(super) fn in_cluster(settings: &Settings, sources: &Sources, namespaces: &Na
 
 /// Describes the filters that match none of the objects that they apply to. That is normal until the first object is labelled,
 /// so it is worth a warning only if records depend on it.
-pub(super) fn among_objects(settings: &Settings, sources: &Sources) -> Vec<Unmatched> {
+pub(super) fn among_objects(settings: &PublisherSettings, sources: &Sources) -> Vec<Unmatched> {
     let mut all = Vec::new();
     let mut check = |field: &str, kinds: &[Watched], matches: &dyn Fn(&Resource) -> bool| {
         let mut objects = kinds.iter().flat_map(|watched| sources.all(watched.kind)).peekable();
@@ -167,7 +171,7 @@ pub(super) fn among_addresses(publisher: &Resource, objects: &[Source]) -> Vec<U
 }
 
 /// Describes the filters that match none of the publisher's zones.
-pub(super) fn in_account(settings: &Settings, zones: &[Zone]) -> Vec<String> {
+pub(super) fn in_account(settings: &PublisherSettings, zones: &[Zone]) -> Vec<String> {
     let (spec, mut all) = (&settings.spec, Vec::new());
     for id in spec.zone_ids.iter().filter(|id| zones.iter().all(|zone| zone.id != **id)) {
         all.push(format!("spec.zoneIDs: {id:?} is none of the publisher's zones; correct or remove it"));

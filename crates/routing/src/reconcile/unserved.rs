@@ -14,13 +14,13 @@ use model::{Event, RouteKey};
 
 use crate::index::view::RoutingView;
 use crate::index::{Index, Routed};
-use crate::tunnel::rule::Rule;
+use crate::tunnel::rule::TunnelRule;
 use crate::types::NOT_FOUND;
 use crate::types::notice::name_hosts;
 
 impl Index {
     /// The rules that were last known to be in Cloudflare.
-    pub(super) fn written_rules(&self) -> impl Iterator<Item = &Rule> {
+    pub(super) fn written_rules(&self) -> impl Iterator<Item = &TunnelRule> {
         self.memory().served.values().filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten()
     }
 
@@ -64,7 +64,7 @@ impl Index {
         // The rules of all tunnels count, because a host that moves is served by its previous one.
         let has_rule = |host: &str| {
             let names = Vec::from_iter(covering(host));
-            let is_for_host = |rule: &&Rule| rule.host.as_ref().is_none_or(|name| names.contains(name));
+            let is_for_host = |rule: &&TunnelRule| rule.host.as_ref().is_none_or(|name| names.contains(name));
             self.written_rules().filter(is_for_host).any(|rule| rule.service != NOT_FOUND)
         };
         let mut hosts: BTreeSet<&String> = BTreeSet::new();

@@ -15,7 +15,7 @@ use super::dot_segments::BAD_REQUEST;
 use super::live::{LiveRule, RuleOfPath};
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::LastRule;
-use super::rule::{Assembled, Rule, Source};
+use super::rule::{Assembled, Source, TunnelRule};
 use crate::source::gateway::objects::GATEWAY;
 use crate::types::access::unprotected_warning;
 use crate::types::{
@@ -353,7 +353,7 @@ pub(super) fn close_in_place(list: &mut Assembled, all: &[Arc<Exposed>]) {
     {
         for path in exposed.named().iter().filter(|path| path.is_protected) {
             let host = path.host.as_deref().unwrap_or_default();
-            let is_for_it = |rule: &&mut Rule| {
+            let is_for_it = |rule: &&mut TunnelRule| {
                 covers(rule.host.as_deref(), host)
                     && rule.service != BAD_REQUEST
                     && (rule.path == path.expression

@@ -13,7 +13,7 @@ use model::{Outcome, RouteKey};
 use serde_json::{Value, json};
 
 use super::change::{differing, fields};
-use super::rule::Rule;
+use super::rule::TunnelRule;
 use crate::dns::desired::TunnelName;
 use crate::source::subject;
 use crate::types::{Exposed, NOT_FOUND};
@@ -31,7 +31,7 @@ pub(crate) struct TunnelState<'a> {
     /// Its rules in Cloudflare.
     pub(crate) live: &'a [Value],
     /// The rules that were last in sync. `None` until this process has seen them in sync.
-    pub(crate) synced: Option<&'a [Rule]>,
+    pub(crate) synced: Option<&'a [TunnelRule]>,
     /// Whether this process took ownership of the tunnel, so that its first write replaces another writer's rules.
     pub(crate) is_newly_owned: bool,
     /// The routes that use the tunnel, including those being deleted.
@@ -42,7 +42,11 @@ pub(crate) struct TunnelState<'a> {
 
 /// Returns the changes made by the request that replaced the tunnel's rules with `wanted`.
 #[must_use]
-pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &Outcome) -> Vec<ChangeRecord> {
+pub(crate) fn rule_changes(
+    state: &TunnelState<'_>,
+    wanted: &[TunnelRule],
+    outcome: &Outcome,
+) -> Vec<ChangeRecord> {
     let Some(is_confirmed) = confirmation(outcome) else { return Vec::new() };
     let record =
         |route, action, (object_type, object): (&str, &str), from: Value, to: Value, cause| ChangeRecord {
@@ -84,9 +88,9 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
     }
     if records.is_empty() {
         // No host's rules differ, so the write changed only the order of the hosts.
-        let is_drift = state
-            .synced
-            .is_some_and(|synced| synced.iter().map(Rule::to_json).eq(wanted.iter().map(Rule::to_json)));
+        let is_drift = state.synced.is_some_and(|synced| {
+            synced.iter().map(TunnelRule::to_json).eq(wanted.iter().map(TunnelRule::to_json))
+        });
         let from = state.live.iter().map(normalized).collect();
         let to = to_json(&with_routes(wanted.iter()));
         let cause = if is_drift { Cause::Drift } else { Cause::Spec };
@@ -147,7 +151,7 @@ fn route_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r 
         .find_map(|(_, route)| *route)
 }
 
-fn with_routes<'r>(rules: impl Iterator<Item = &'r Rule>) -> Vec<(Value, Option<&'r RouteKey>)> {
+fn with_routes<'r>(rules: impl Iterator<Item = &'r TunnelRule>) -> Vec<(Value, Option<&'r RouteKey>)> {
     rules.map(|rule| (normalized(&rule.to_json()), rule.route())).collect()
 }
 

@@ -14,7 +14,7 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::live::LiveRule;
-use super::rule::Rule;
+use super::rule::TunnelRule;
 use super::rules::live_rules;
 use crate::types::{Exposed, NOT_FOUND};
 
@@ -36,7 +36,7 @@ pub enum Change {
 
 /// Computes the write that gives the tunnel the `wanted` rules.
 #[must_use]
-pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
+pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[TunnelRule]) -> Change {
     let (config, standing) = match live {
         Lookup::Unknown(why) => return Change::Unknown(why.clone()),
         Lookup::Unread => return Change::Unknown("the configuration has not been read yet".to_owned()),
@@ -56,7 +56,7 @@ pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
 }
 
 /// Whether the `wanted` rules need a write. `live` is `None` if the tunnel has no configuration.
-pub(crate) fn differs(live: Option<&[Value]>, wanted: &[Rule]) -> bool {
+pub(crate) fn differs(live: Option<&[Value]>, wanted: &[TunnelRule]) -> bool {
     match live {
         // An unused tunnel needs no configuration.
         None => wanted.len() > 1 || wanted.iter().any(|rule| rule.service != NOT_FOUND),
@@ -67,7 +67,7 @@ pub(crate) fn differs(live: Option<&[Value]>, wanted: &[Rule]) -> bool {
 /// A tunnel's live configuration with other rules. It is serialized rule by rule, because thousands of rules take
 /// megabytes as a [`Value`].
 #[derive(Serialize)]
-pub struct NewConfig<'a, R = Rule> {
+pub struct NewConfig<'a, R = TunnelRule> {
     #[serde(rename = "ingress")]
     rules: &'a [R],
     #[serde(flatten)]
@@ -97,13 +97,13 @@ impl<'a, R: Serialize> NewConfig<'a, R> {
     }
 }
 
-impl Serialize for Rule {
+impl Serialize for TunnelRule {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         self.to_json().serialize(serializer)
     }
 }
 
-impl Rule {
+impl TunnelRule {
     /// Whether a live rule equals this one, apart from its empty fields.
     pub(crate) fn is(&self, live: &Value) -> bool {
         if let Some(kept) = &self.kept {
@@ -122,7 +122,10 @@ impl Rule {
 }
 
 /// Returns both lists without the rules that they begin and end with in common.
-pub(crate) fn differing<'l, 'w>(mut live: &'l [Value], mut wanted: &'w [Rule]) -> (&'l [Value], &'w [Rule]) {
+pub(crate) fn differing<'l, 'w>(
+    mut live: &'l [Value],
+    mut wanted: &'w [TunnelRule],
+) -> (&'l [Value], &'w [TunnelRule]) {
     while let ([old, olds @ ..], [new, news @ ..]) = (live, wanted)
         && new.is(old)
     {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::dns::host::covering;
 use serde_json::Value;
 
-use super::rule::{Rule, Source};
+use super::rule::{Source, TunnelRule};
 use crate::types::forwards;
 
 /// Whose requests a rule passes on.
@@ -17,7 +17,7 @@ enum Passes<'r> {
     Everybody,
 }
 
-fn passes(rule: &Rule) -> Passes<'_> {
+fn passes(rule: &TunnelRule) -> Passes<'_> {
     match rule.origin.as_ref().and_then(|origin| origin.get("access")) {
         _ if !forwards(&rule.service) => Passes::Nobody,
         Some(check) => Passes::Tokens(check),
@@ -25,22 +25,22 @@ fn passes(rule: &Rule) -> Passes<'_> {
     }
 }
 
-fn place(rule: &Rule) -> (Option<&str>, Option<&str>) {
+fn place(rule: &TunnelRule) -> (Option<&str>, Option<&str>) {
     (rule.host.as_deref(), rule.path.as_deref())
 }
 
 /// Whether a path that `before` serves is removed, is closed or gets a login. Ending the 503 with which it has waited for that
 /// login counts too. A new host does not, with or without a login.
-pub(crate) fn closes(before: &[Rule], after: &[Rule]) -> bool {
+pub(crate) fn closes(before: &[TunnelRule], after: &[TunnelRule]) -> bool {
     let old = BTreeMap::from_iter(before.iter().map(|rule| (place(rule), passes(rule))));
     let new = BTreeSet::from_iter(after.iter().filter(|rule| rule.route().is_some()).map(place));
     let forwarding = || before.iter().filter(|rule| forwards(&rule.service));
     // A rule that is kept may be another cluster's, which `after` does not have.
-    let is_removed = |rule: &Rule| {
+    let is_removed = |rule: &TunnelRule| {
         matches!(rule.source, Source::Declared(_) | Source::Last(Some(_))) && !new.contains(&place(rule))
     };
     let served = BTreeSet::from_iter(forwarding().map(|rule| rule.host.as_deref().unwrap_or_default()));
-    let is_narrowed = |rule: &Rule| match (old.get(&place(rule)), passes(rule), &rule.host) {
+    let is_narrowed = |rule: &TunnelRule| match (old.get(&place(rule)), passes(rule), &rule.host) {
         (_, Passes::Everybody, _) => false,
         (Some(old), new, _) => *old != new,
         (None, _, Some(host)) => served.contains("") || covering(host).any(|name| served.contains(&*name)),

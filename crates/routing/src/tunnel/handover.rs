@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::dot_segments;
 use super::live::{LiveRule, Url};
-use super::rule::{Rule, Source};
+use super::rule::{Source, TunnelRule};
 use crate::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::types::{Exposed, Exposure, NOT_FOUND, RouteIdentity, UNAVAILABLE};
 
@@ -184,8 +184,8 @@ pub fn live_routed_rules(live: &[Value], before: &RoutedRules) -> RoutedRules {
 
 /// Indexes the rules of an assembled rule list.
 #[must_use]
-pub fn routed_rules(rules: &[Rule]) -> RoutedRules {
-    let entry = |rule: &Rule| {
+pub fn routed_rules(rules: &[TunnelRule]) -> RoutedRules {
+    let entry = |rule: &TunnelRule| {
         let (host, route) = routed(rule)?;
         Some((
             (host.clone(), rule.path.clone()),
@@ -196,7 +196,7 @@ pub fn routed_rules(rules: &[Rule]) -> RoutedRules {
 }
 
 /// The host and route of a rule that takes part in handovers.
-pub(crate) fn routed(rule: &Rule) -> Option<(&String, &RouteKey)> {
+pub(crate) fn routed(rule: &TunnelRule) -> Option<(&String, &RouteKey)> {
     let (Source::Declared(route) | Source::Kept(route)) = &rule.source else { return None };
     // This cluster neither waits for the rules of another one, nor hands them over.
     (route.name != super::attribution::OF_OTHER_CLUSTERS).then_some((rule.host.as_ref()?, route))

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::dot_segments;
 use super::live::{LiveRule, RuleOfPath, namespace_of};
-use super::rule::{Rule, Source};
+use super::rule::{Source, TunnelRule};
 use crate::types::{Exposed, Exposure, NOT_FOUND};
 
 /// A path that a tunnel serves for a namespace.
@@ -64,7 +64,7 @@ pub(crate) fn of_live_rules<'e>(
 }
 
 /// Returns the path of a rule that is in sync.
-pub(crate) fn of_rule(rule: &Rule, cluster_domain: &str) -> Option<LivePath> {
+pub(crate) fn of_rule(rule: &TunnelRule, cluster_domain: &str) -> Option<LivePath> {
     let namespace = match &rule.source {
         // The route of a kept rule may only stand for those of another cluster.
         Source::Kept(route) => namespace_of(&rule.service, cluster_domain).unwrap_or(&route.namespace),

@@ -11,7 +11,7 @@ use model::path::{PathKind, matches_all};
 use serde_json::Value;
 
 use super::live::LiveRule;
-use crate::tunnel::rule::{Rule, Source};
+use crate::tunnel::rule::{Source, TunnelRule};
 use crate::types::{Exposed, Exposure, KnownRules, NOT_FOUND};
 
 /// A change in routing that needs no change to a manifest, with the way to keep the old behaviour.
@@ -59,7 +59,7 @@ pub enum RoutingChange {
 pub fn routing_changes(
     all: &[Arc<Exposed>],
     live: &[Value],
-    wanted: &[Rule],
+    wanted: &[TunnelRule],
     edited: &KnownRules,
 ) -> Vec<(RouteKey, RoutingChange)> {
     let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
@@ -102,7 +102,7 @@ fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
     })
 }
 
-fn of_last_rule(live: &[LiveRule<'_>], wanted: &[Rule]) -> Option<(RouteKey, RoutingChange)> {
+fn of_last_rule(live: &[LiveRule<'_>], wanted: &[TunnelRule]) -> Option<(RouteKey, RoutingChange)> {
     let (before, after) = (live.last().filter(|rule| rule.is_last())?.service, wanted.last()?);
     if before != after.service {
         return None;

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::dot_segments::{BAD_REQUEST, is_guard};
 use super::live::LiveRule;
-use super::rule::Rule;
+use super::rule::TunnelRule;
 use crate::types::forwards;
 
 /// The host, path expression and service of a rule that is protected.
@@ -40,13 +40,17 @@ pub(crate) fn checked(live: &[Value]) -> impl Iterator<Item = Protected> {
 }
 
 /// The protected ones of these rules. Unlike a live rule, they tell a closed route from one with a missing Service.
-pub(crate) fn protected(rules: &[Rule]) -> impl Iterator<Item = Protected> {
+pub(crate) fn protected(rules: &[TunnelRule]) -> impl Iterator<Item = Protected> {
     let all = rules.iter().filter(|rule| rule.is_protected && is_declared(rule.path.as_deref()));
     all.filter_map(|rule| Some((rule.host.clone()?, rule.path.clone(), rule.service.clone())))
 }
 
 /// Compares the `live` and `wanted` rules of a tunnel. `lifted` are the protected rules that are removed, from any tunnel.
-pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protected>) -> BTreeSet<Opened> {
+pub(crate) fn opened(
+    live: &[Value],
+    wanted: &[TunnelRule],
+    lifted: &BTreeSet<Protected>,
+) -> BTreeSet<Opened> {
     if lifted.is_empty() && !live.iter().any(|rule| LiveRule::read(rule).has_check()) {
         return BTreeSet::new();
     }
@@ -66,7 +70,7 @@ pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protecte
         let same = all().find(|rule| (rule.host, rule.path) == (Some(host), path));
         same.or_else(|| all().find(|rule| serves(rule.path, path)))
     };
-    let open = |rule: &Rule, host: &str, path: Option<&str>| {
+    let open = |rule: &TunnelRule, host: &str, path: Option<&str>| {
         let url = format!("{host}{}", Path::of_expression(path).text);
         Some(Opened {
             url,
@@ -91,7 +95,7 @@ pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protecte
         all.extend(open(rule, host, path).filter(|_| old.is_some_and(LiveRule::has_check) || is_moved()));
     }
     for (host, path, service) in lifted {
-        let is_for_it = |rule: &&Rule| {
+        let is_for_it = |rule: &&TunnelRule| {
             host::covers(rule.host.as_deref(), host) && serves(rule.path.as_deref(), path.as_deref())
         };
         let first = wanted.iter().filter(|rule| rule.service != BAD_REQUEST).find(is_for_it);

@@ -10,7 +10,7 @@ use crate::types::Notice;
 
 /// One ingress rule of a tunnel configuration.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Rule {
+pub struct TunnelRule {
     /// The host. `None` matches every host.
     pub host: Option<String>,
     /// The regular expression that is searched for in the request path. `None` matches every path.
@@ -44,7 +44,7 @@ pub enum Source {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Assembled {
     /// The rules in match order. The last one is the catch-all rule.
-    pub rules: Vec<Rule>,
+    pub rules: Vec<TunnelRule>,
     /// The notices, each with the route that it concerns.
     pub notices: Vec<(RouteKey, Notice)>,
     /// The hosts of rules that are kept for a held route or a handover.
@@ -58,13 +58,13 @@ impl Assembled {
     /// their hosts and paths, or the tunnel has no room.
     #[must_use]
     pub fn outdone(&self) -> BTreeSet<RouteKey> {
-        let standing: BTreeSet<&RouteKey> = self.rules.iter().filter_map(Rule::route).collect();
+        let standing: BTreeSet<&RouteKey> = self.rules.iter().filter_map(TunnelRule::route).collect();
         let reported = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
         reported.filter(|key| !standing.contains(key)).cloned().collect()
     }
 }
 
-impl Rule {
+impl TunnelRule {
     /// The route that the rule exists for, if any.
     #[must_use]
     pub const fn route(&self) -> Option<&RouteKey> {
@@ -91,7 +91,7 @@ impl Rule {
     }
 }
 
-impl fmt::Display for Rule {
+impl fmt::Display for TunnelRule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (host, path) = (self.host.as_deref().unwrap_or("*"), self.path.as_deref().unwrap_or(""));
         write!(f, "{host} {path} -> {}", self.service)?;

@@ -16,7 +16,7 @@ use super::handover::{RetainReason, RetainedRules, RoutedRules};
 use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, Retained, kept, kept_for_rejected};
-use super::rule::{Assembled, Rule, Source};
+use super::rule::{Assembled, Source, TunnelRule};
 use super::{dot_segments, ungranted, withheld};
 use crate::source::gateway::objects::HTTP_ROUTE;
 use crate::types::{Exposed, NOT_FOUND, Notice, OriginSettings, Precedence, RouteIdentity};
@@ -168,8 +168,9 @@ pub fn assemble_without_suspects(
     let hostless = assemble_without_hostless(all, live, staying, cluster_domain, why);
     let mut lists: Vec<_> = [hostless, without(false), least, in_place].into_iter().flatten().collect();
     lists.iter_mut().for_each(|list| close_in_place(list, all));
-    lists
-        .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
+    lists.dedup_by(|one, other| {
+        one.rules.iter().map(TunnelRule::to_json).eq(other.rules.iter().map(TunnelRule::to_json))
+    });
     lists
 }
 
@@ -250,7 +251,7 @@ fn guard_rules(
     guards: &BTreeMap<&str, Guard>,
     routed_by_path: &BTreeSet<(Option<&str>, &str)>,
     last: &LastRule,
-) -> Vec<(SortKey, Rule)> {
+) -> Vec<(SortKey, TunnelRule)> {
     let [not_found, bad_request] = [NOT_FOUND, dot_segments::BAD_REQUEST]
         .map(|service| LastRule { service: service.to_owned(), origin: None });
     let guards = guards.iter().map(|(host, guard)| {
@@ -259,29 +260,29 @@ fn guard_rules(
     });
     let first = routed_by_path.iter().rev().map(|(host, path)| {
         let path = Some((*path).to_owned());
-        (SortKey::first(*host), Rule { path, ..bad_request.rule(*host, Source::Guard) })
+        (SortKey::first(*host), TunnelRule { path, ..bad_request.rule(*host, Source::Guard) })
     });
     guards.chain(first).collect()
 }
 
 /// Builds the final list. A host's rules are adjacent, between its guards.
-fn list(winners: Vec<Candidate>, guards: Vec<(SortKey, Rule)>, last: Rule) -> Vec<Rule> {
+fn list(winners: Vec<Candidate>, guards: Vec<(SortKey, TunnelRule)>, last: TunnelRule) -> Vec<TunnelRule> {
     let declared = winners.into_iter().map(|rule| {
         let Candidate { place, host, expression, service, origin, route, kept, is_protected, .. } = rule;
         let source = if kept.is_some() { Source::Kept(route.key) } else { Source::Declared(route.key) };
-        (place, Rule { host, path: expression, service, origin, source, is_protected, kept })
+        (place, TunnelRule { host, path: expression, service, origin, source, is_protected, kept })
     });
     // Without a chain, the vector's memory is reused.
-    let mut rules: Vec<(SortKey, Rule)> = declared.collect();
+    let mut rules: Vec<(SortKey, TunnelRule)> = declared.collect();
     rules.extend(guards);
     rules.sort_by(|one, other| one.0.cmp(&other.0));
     rules.into_iter().map(|(_, rule)| rule).chain([last]).collect()
 }
 
 impl LastRule {
-    fn rule(&self, host: Option<&str>, source: Source) -> Rule {
+    fn rule(&self, host: Option<&str>, source: Source) -> TunnelRule {
         let (host, Self { service, origin }) = (host.map(str::to_owned), self.clone());
-        Rule { host, path: None, service, origin, source, is_protected: false, kept: None }
+        TunnelRule { host, path: None, service, origin, source, is_protected: false, kept: None }
     }
 }
 

@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use super::attribution::OF_OTHER_CLUSTERS;
 use super::live::LiveRule;
 use super::order::SortKey;
-use super::rule::{Rule, Source};
+use super::rule::{Source, TunnelRule};
 use crate::types::{Notice, Severity, UNAVAILABLE, forwards};
 
 /// The host and path of a rule.
@@ -49,7 +49,7 @@ pub(crate) struct Override {
 
 /// Returns what must be written in place of this cluster's rule, if anything. `wants_login` says whether its route is protected.
 pub(crate) fn resolve(
-    own: &Rule,
+    own: &TunnelRule,
     wants_login: bool,
     live: Option<LiveRule<'_>>,
     peers: &Peers<'_>,
@@ -121,8 +121,8 @@ fn asks_for_login(peer: &Cluster) -> String {
     )
 }
 
-fn closed(own: &Rule) -> Value {
-    Rule { service: UNAVAILABLE.to_owned(), origin: None, kept: None, ..own.clone() }.to_json()
+fn closed(own: &TunnelRule) -> Value {
+    TunnelRule { service: UNAVAILABLE.to_owned(), origin: None, kept: None, ..own.clone() }.to_json()
 }
 
 fn with_check(mut rule: Value, protected: &Value) -> Value {
@@ -146,17 +146,20 @@ pub(crate) struct Sharing {
 impl Sharing {
     /// Applies the overrides to an assembled list. The rules of a host stay as they are `live` if they differ only in the
     /// guards of peers, or in an order that is not this cluster's to decide.
-    pub(crate) fn apply(&self, rules: &mut Vec<Rule>, live: &[Value]) {
+    pub(crate) fn apply(&self, rules: &mut Vec<TunnelRule>, live: &[Value]) {
         for rule in rules.iter_mut().filter(|rule| !self.overrides.is_empty() && !rule.is_of_other_cluster())
         {
             if let Some(Override { rule: json, .. }) = self.overrides.get(&rule.place()) {
-                *rule = Rule { is_protected: rule.is_protected, ..Rule::of_live(json, rule.source.clone()) };
+                *rule = TunnelRule {
+                    is_protected: rule.is_protected,
+                    ..TunnelRule::of_live(json, rule.source.clone())
+                };
             }
         }
         if !self.is_junior && self.guards.is_empty() {
             return;
         }
-        let mut by_host: BTreeMap<SortKey, Vec<Rule>> = BTreeMap::new();
+        let mut by_host: BTreeMap<SortKey, Vec<TunnelRule>> = BTreeMap::new();
         for rule in rules.drain(..) {
             by_host.entry(SortKey::first(rule.host.as_deref())).or_default().push(rule);
         }
@@ -171,7 +174,7 @@ impl Sharing {
     }
 
     /// Returns a host's rules in their live form, unless this cluster must change them.
-    fn as_live(&self, own: &[Rule], live: &[Value]) -> Option<Vec<Rule>> {
+    fn as_live(&self, own: &[TunnelRule], live: &[Value]) -> Option<Vec<TunnelRule>> {
         let mut unmatched = Vec::from_iter(own);
         let mut rules = Vec::new();
         for json in live {
@@ -179,7 +182,7 @@ impl Sharing {
                 Some(position) if position == 0 || self.is_junior => {
                     rules.push(unmatched.remove(position).clone())
                 }
-                None if self.guards.contains(json) => rules.push(Rule::of_live(json, Source::Guard)),
+                None if self.guards.contains(json) => rules.push(TunnelRule::of_live(json, Source::Guard)),
                 _ => return None,
             }
         }
@@ -188,7 +191,7 @@ impl Sharing {
 }
 
 /// Puts the rules that stay for other clusters back in their `live` order, which their expressions alone do not determine.
-pub(crate) fn restore_order(rules: &mut [Rule], live: &[Value]) {
+pub(crate) fn restore_order(rules: &mut [TunnelRule], live: &[Value]) {
     let mut positions = BTreeMap::new();
     for (position, rule) in live.iter().map(LiveRule::read).enumerate() {
         positions.insert((rule.host, rule.path), position);
@@ -203,7 +206,7 @@ pub(crate) fn restore_order(rules: &mut [Rule], live: &[Value]) {
     }
 }
 
-impl Rule {
+impl TunnelRule {
     fn of_live(json: &Value, source: Source) -> Self {
         let live = LiveRule::read(json);
         Self {

@@ -23,7 +23,7 @@ use crate::gate::{Gate, Guard};
 use crate::link::Link;
 use crate::policies::{self, Listed};
 use crate::resource::{self, Details, PoolOrigin, ResourceFacts, SiteRef, Target};
-use crate::rule::{Asks, Rule, Unserved};
+use crate::rule::{Asks, TracedRule, Unserved};
 use crate::services::Backend;
 use crate::state::{Health, State};
 
@@ -148,7 +148,7 @@ fn pattern_mut<'f>(facts: &'f mut Facts, pattern: &str) -> &'f mut HostFacts {
     facts.host_mut(if pattern.contains('*') { ANY } else { pattern })
 }
 
-fn host_of(all: &Resources<'_>, record: &resource::Record) -> String {
+fn host_of(all: &Resources<'_>, record: &resource::DeclaredRecord) -> String {
     let zone = record.zone.as_ref().and_then(|key| all.named(zone_kind(), key));
     match zone.map(|zone| &zone.details) {
         Some(Details::Zone { name: zone, .. }) if !record.is_absolute && !is_below(&record.name, zone) => {
@@ -166,7 +166,12 @@ fn target_of(all: &Resources<'_>, tunnel: &Key) -> Option<String> {
     }
 }
 
-fn add_record(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, record: &resource::Record) {
+fn add_record(
+    facts: &mut Facts,
+    all: &Resources<'_>,
+    resource: &ResourceFacts,
+    record: &resource::DeclaredRecord,
+) {
     let (host, health) = (host_of(all, record), all.health(resource));
     let (tunnel, content) = match &record.target {
         Target::Tunnel(key) => (Some(key.clone()), target_of(all, key).unwrap_or_default()),
@@ -180,7 +185,7 @@ fn add_record(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, 
     } else if !content.is_empty() && (health.outage.is_none() || !facts.cnames.contains_key(&host)) {
         facts.cnames.insert(host.clone(), content.clone());
     }
-    let known = facts::Record {
+    let known = facts::HostRecord {
         id: resource.id.clone(),
         health,
         standing: resource.standing(),
@@ -224,7 +229,7 @@ fn add_configuration(
                 .push(Unserved { link: Link::of(Step::Route, id, health.clone()), asks });
             continue;
         }
-        let known = Rule {
+        let known = TracedRule {
             tunnel: tunnel.clone(),
             position,
             route: Some(id.clone()),

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::facts::{Facts, push};
 use crate::resource::WrittenRule;
-use crate::rule::{Closed, Doubt, Rule, RuleWarnings};
+use crate::rule::{Closed, Doubt, RuleWarnings, TracedRule};
 use crate::services::Backend;
 use crate::state::{Health, State};
 use crate::warnings::Warning;
@@ -99,8 +99,8 @@ impl<'e> Explainer<'e> {
         facts: &Facts,
         tunnel: &TunnelSource,
         position: usize,
-        assembled: &routing::tunnel::rule::Rule,
-    ) -> Rule {
+        assembled: &routing::tunnel::rule::TunnelRule,
+    ) -> TracedRule {
         let (host, origin) = (assembled.host.as_deref(), assembled.origin.as_ref());
         let WrittenRule { host, path, service, audiences, .. } = WrittenRule::new(
             host.unwrap_or_default(),
@@ -108,7 +108,7 @@ impl<'e> Explainer<'e> {
             &assembled.service,
             origin.unwrap_or(&Value::Null),
         );
-        let mut rule = Rule {
+        let mut rule = TracedRule {
             tunnel: tunnel.clone(),
             position,
             route: assembled.route().map(RouteKey::member),
@@ -138,7 +138,7 @@ impl<'e> Explainer<'e> {
     }
 
     /// Judges a rule that is closed for another controller's route. Its host is not down while any other path is served.
-    fn closed(&self, closure: &Closure, rule: &routing::tunnel::rule::Rule) -> Health {
+    fn closed(&self, closure: &Closure, rule: &routing::tunnel::rule::TunnelRule) -> Health {
         match closure {
             Closure::Unpublished(why) => State::Ok.because(why),
             Closure::Restricted(warning)
@@ -152,7 +152,7 @@ impl<'e> Explainer<'e> {
         }
     }
 
-    fn add_doubts(&self, route: &RouteKey, rule: &mut Rule) {
+    fn add_doubts(&self, route: &RouteKey, rule: &mut TracedRule) {
         let doubt = [&rule.service, &rule.host]
             .into_iter()
             .find_map(|subject| self.doubts.get(&(route, subject)))
@@ -172,7 +172,7 @@ impl<'e> Explainer<'e> {
     }
 
     /// Explains a rule that cloudflared answers itself, unless it only waits for its login.
-    fn add_cause(&self, facts: &Facts, route: &RouteKey, rule: &mut Rule) {
+    fn add_cause(&self, facts: &Facts, route: &RouteKey, rule: &mut TracedRule) {
         let Backend::Status(status) = &rule.backend else { return };
         let path = Path::of_expression(rule.path.as_deref()).text;
         let outcomes = self.outcomes.get(&(route, &rule.host, path.trim_end_matches('/')));

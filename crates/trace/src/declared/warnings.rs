@@ -8,7 +8,7 @@ use model::MemberId;
 use model::finding::{Impact, Scope, Step};
 
 use crate::facts::{Facts, HostFacts};
-use crate::rule::{Closed, Rule};
+use crate::rule::{Closed, TracedRule};
 use crate::services::Backend;
 use crate::state::{Health, State};
 use crate::warnings::Warning;
@@ -142,7 +142,7 @@ impl OfRoute {
     }
 
     /// Returns why one of the route's rules answers with an error, unless the rule knows that already.
-    fn closing(&self, rule: &Rule) -> Option<Closed> {
+    fn closing(&self, rule: &TracedRule) -> Option<Closed> {
         let lacks_login = rule.is_protected && rule.audiences.is_none();
         let for_login = self.without_login.clone().map(Closed::ForLogin);
         match (&rule.backend, rule.closed()) {

@@ -21,7 +21,7 @@ use serde_json::Value;
 
 use super::reads::LiveRead;
 use super::state::{
-    JudgedAddress, ListedApplication, Live, Logins, Organization, Record, Records, Subject, Tunnel,
+    JudgedAddress, ListedApplication, Live, Logins, Organization, ReadRecord, Records, Subject, Tunnel,
     TunnelRules, TunnelStatus, Zone, digest,
 };
 use crate::access_rules::{LoginMethod, Reference, Rules};
@@ -254,7 +254,7 @@ impl Records {
         let is_proxied = object["proxied"] == true;
         let is_private = as_text(&object["content"]).parse().is_ok_and(is_private);
         let is_placeholder = PLACEHOLDERS.contains(&as_text(&object["content"]));
-        let record = self.addresses.entry(name.into()).or_insert(Record {
+        let record = self.addresses.entry(name.into()).or_insert(ReadRecord {
             target,
             is_proxied,
             is_private,

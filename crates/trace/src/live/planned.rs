@@ -8,7 +8,7 @@ use kinds::{Kind, Resource};
 use model::MemberId;
 use model::resources::zone_kind;
 
-use super::state::{ListedApplication, Live, Logins, Record, TunnelStatus, digest};
+use super::state::{ListedApplication, Live, Logins, ReadRecord, TunnelStatus, digest};
 use super::wanted::Wanted;
 use crate::access_rules::{Reference, Rules};
 use crate::aliases::ALIASES_MAX;
@@ -119,7 +119,7 @@ impl Live {
         self.record(host) == other.record(host)
     }
 
-    fn record(&self, host: &str) -> Option<(&str, &Record)> {
+    fn record(&self, host: &str) -> Option<(&str, &ReadRecord)> {
         self.records.get(&self.zone_of(host)?.id)?.answering(host)
     }
 
@@ -133,7 +133,7 @@ impl Live {
         let mut alias = None;
         for _ in 0..=ALIASES_MAX {
             match self.record(alias.unwrap_or(host)) {
-                Some((_, Record { target: Some(target), .. })) => alias = Some(&**target),
+                Some((_, ReadRecord { target: Some(target), .. })) => alias = Some(&**target),
                 Some((_, record)) if record.is_private => return Resolution::Private,
                 Some((_, record)) if record.is_placeholder => return Resolution::Placeholder,
                 Some(_) => return Resolution::Public,

@@ -112,7 +112,7 @@ pub(crate) struct Zone {
 /// The records of a zone.
 #[derive(Debug, Default)]
 pub(super) struct Records {
-    pub(super) addresses: BTreeMap<Box<str>, Record>,
+    pub(super) addresses: BTreeMap<Box<str>, ReadRecord>,
     /// The digests of all names with a record of any type.
     pub(super) names: BTreeSet<u64>,
     /// The names that a CNAME points at. Thousands of records share one.
@@ -128,7 +128,7 @@ pub(super) struct Records {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Record {
+pub(super) struct ReadRecord {
     /// `None` for an address.
     pub(super) target: Option<Arc<str>>,
     pub(super) is_proxied: bool,
@@ -250,7 +250,7 @@ pub(super) fn tunnel_of(target: &str) -> Option<&str> {
 impl Records {
     /// Returns the record that answers for a host, with its name. A record of any type hides the wildcards above it, but on
     /// Cloudflare's standard name servers, a name that only has records below it does not.
-    pub(super) fn answering(&self, host: &str) -> Option<(&str, &Record)> {
+    pub(super) fn answering(&self, host: &str) -> Option<(&str, &ReadRecord)> {
         let exists = |name: &str| self.names.contains(&digest(name));
         let mut name = host.to_owned();
         if !exists(host) {
@@ -364,7 +364,7 @@ impl Live {
         match (records, record) {
             (None, _) => (Destination::Unknown(zone), None),
             (Some(_), None) => (Destination::Nowhere, None),
-            (Some(_), Some((_, Record { target, is_proxied, .. }))) => {
+            (Some(_), Some((_, ReadRecord { target, is_proxied, .. }))) => {
                 let tunnel = target.as_deref().and_then(tunnel_of).map(Destination::Tunnel);
                 (tunnel.unwrap_or(Destination::Elsewhere(target.as_deref())), Some(*is_proxied))
             }

@@ -16,7 +16,7 @@ use crate::link::Link;
 use crate::matcher::Matcher;
 use crate::request::{DeclaredRules, Request};
 use crate::resource::WrittenRule;
-use crate::rule::{Closed, Rule};
+use crate::rule::{Closed, TracedRule};
 use crate::services::Backend;
 use crate::state::{Health, State};
 use crate::tunnel::{self, NO_CONNECTION};
@@ -76,7 +76,7 @@ fn place<'r>(host: &'r str, path: Option<&'r str>) -> Place<'r> {
     (host, path.filter(|path| !matches_all(Some(path))))
 }
 
-fn has_same_key(declared: &Rule, live: &WrittenRule) -> bool {
+fn has_same_key(declared: &TracedRule, live: &WrittenRule) -> bool {
     place(&declared.host, declared.path.as_deref()) == place(&live.host, live.path.as_deref())
 }
 
@@ -133,7 +133,7 @@ pub(crate) struct Arrival<'a, 'f> {
     pub(crate) host: &'a str,
     /// The manifests' rules for the host, and the one of them that asks for the request.
     pub(crate) rules: &'a DeclaredRules<'f>,
-    pub(crate) asked: Option<&'a Rule>,
+    pub(crate) asked: Option<&'a TracedRule>,
     /// The rules in Cloudflare, and the one of them that matches.
     pub(crate) live_rules: &'a LiveRules<'f>,
     pub(crate) actual: Option<&'a WrittenRule>,

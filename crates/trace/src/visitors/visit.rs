@@ -18,7 +18,7 @@ use crate::link::Link;
 use crate::live::Live;
 use crate::live::planned::Resolution;
 use crate::result::{Access, Outcome, Trace};
-use crate::rule::{Asks, Rule, Unserved};
+use crate::rule::{Asks, TracedRule, Unserved};
 use crate::services::Backend;
 
 /// Each example of a regular expression is tried against all others, so those of a host with more are taken by their start.
@@ -310,7 +310,7 @@ impl<'m> Visits<'m> {
     }
 
     /// The manifests' rule for the requests that a rule takes.
-    fn declared(&self, rule: &MatchedRule) -> Option<&'m Rule> {
+    fn declared(&self, rule: &MatchedRule) -> Option<&'m TracedRule> {
         let ((_, position), rules) =
             (rule.declared.as_ref()?, &self.moment.facts.hosts.get(&rule.host)?.rules);
         rules.iter().find(|own| own.position == *position && own.tunnel == rule.tunnel)

@@ -6,8 +6,8 @@ use kinds::Key;
 use kinds::names::connector as key;
 use model::Lookup;
 use routing::connector::{
-    Apply, Contention, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner, Removal,
-    Replicas, Settings, Step, Target, TokenHash, decide, remove,
+    Apply, ConnectorSettings, Contention, Customization, Decision, LiveObjects, LiveSecret, Location,
+    Migration, Owner, Removal, Replicas, Step, Target, TokenHash, decide, remove,
 };
 use serde_json::{Map, Value, json};
 
@@ -18,9 +18,9 @@ pub(super) const IMAGE: &str = "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.
 const STEPS_MAX: usize = 8;
 
 /// The default tunnel's settings with default flag values and an owner.
-pub(super) fn flags() -> Settings {
+pub(super) fn flags() -> ConnectorSettings {
     let owner = Owner { name: "ctic-cloudflare-tunnel-ingress-controller".to_owned(), uid: UID.to_owned() };
-    Settings {
+    ConnectorSettings {
         location: Location::Flags { namespace: "ctic-system".to_owned(), owner: Some(Lookup::Found(owner)) },
         image: Some(IMAGE.to_owned()),
         pull_policy: "IfNotPresent".to_owned(),
@@ -34,19 +34,22 @@ pub(super) fn flags() -> Settings {
 }
 
 /// The settings for a Tunnel's connector.
-pub(super) fn of_tunnel(name: &str) -> Settings {
+pub(super) fn of_tunnel(name: &str) -> ConnectorSettings {
     of_tunnel_with(name, "88e4dc9f-0e88-5041-8c2a-27aa63981cc2")
 }
 
 /// The settings for the connector of a Tunnel with the given Cloudflare tunnel ID.
-pub(super) fn of_tunnel_with(name: &str, id: &str) -> Settings {
+pub(super) fn of_tunnel_with(name: &str, id: &str) -> ConnectorSettings {
     let tunnel = Key::new("apps".to_owned(), name.to_owned());
     let id = id.to_owned();
-    Settings { location: Location::Tunnel { tunnel, uid: UID.to_owned(), namespace: None, id }, ..flags() }
+    ConnectorSettings {
+        location: Location::Tunnel { tunnel, uid: UID.to_owned(), namespace: None, id },
+        ..flags()
+    }
 }
 
-pub(super) fn customized(text: &str) -> Settings {
-    Settings { customization: Some(Customization::read(text).unwrap()), ..flags() }
+pub(super) fn customized(text: &str) -> ConnectorSettings {
+    ConnectorSettings { customization: Some(Customization::read(text).unwrap()), ..flags() }
 }
 
 pub(super) fn token(text: &str) -> Lookup<TokenHash> {
@@ -68,19 +71,19 @@ impl Cluster {
     }
 
     /// Returns a cluster whose connector is in sync with `settings`.
-    pub(super) fn is_in_sync(settings: &Settings) -> Self {
+    pub(super) fn is_in_sync(settings: &ConnectorSettings) -> Self {
         let mut cluster = Self::empty();
         cluster.run(settings, &token("first"));
         cluster
     }
 
     /// Executes steps until none is left, and returns them as text.
-    pub(super) fn run(&mut self, settings: &Settings, token: &Lookup<TokenHash>) -> String {
+    pub(super) fn run(&mut self, settings: &ConnectorSettings, token: &Lookup<TokenHash>) -> String {
         self.steps(|standing| decide(settings, token, standing, &Contention::default()))
     }
 
     /// Executes removal steps until none is left, and returns them as text.
-    pub(super) fn run_down(&mut self, settings: &Settings) -> String {
+    pub(super) fn run_down(&mut self, settings: &ConnectorSettings) -> String {
         self.steps(|standing| remove(&settings.location, standing, "IngressClass"))
     }
 

@@ -64,7 +64,7 @@ proptest! {
     #[test]
     fn whatever_a_file_says_nothing_panics(file in json_value()) {
         if let Ok(customization) = Customization::read(&file.to_string()) {
-            let settings = routing::connector::Settings { customization: Some(customization), ..flags() };
+            let settings = routing::connector::ConnectorSettings { customization: Some(customization), ..flags() };
             let (secret, deployments, budget) = (Lookup::Missing, Lookup::Missing, Lookup::Unread);
             let standing = LiveObjects { secret, deployments, budget };
             prop_assert!(matches!(decide(&settings, &token("first"), &standing, &Contention::default()), Decision::Step(_)));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use model::limits::{CONNECTOR_POLL_INTERVAL, CONTESTED_MEMORY, CONTESTED_PAUSE_MAX};
-use routing::connector::{Contention, Decision, Replicas, Settings, Step, decide};
+use routing::connector::{ConnectorSettings, Contention, Decision, Replicas, Step, decide};
 use serde_json::{Value, json};
 
 use super::harness::{Cluster, of_tunnel, token};
@@ -33,8 +33,11 @@ fn rewritten() -> Cluster {
 #[test]
 fn what_admission_made_of_an_apply_is_accepted_until_the_manifest_changes() {
     assert_eq!(rewritten().run(&of_tunnel("web"), &token("first")), "done\n");
-    assert_eq!(rewritten().run(&Settings { image: None, ..of_tunnel("web") }, &token("first")), "done\n");
-    let scaled = Settings { replicas: Replicas::Fixed(3), ..of_tunnel("web") };
+    assert_eq!(
+        rewritten().run(&ConnectorSettings { image: None, ..of_tunnel("web") }, &token("first")),
+        "done\n"
+    );
+    let scaled = ConnectorSettings { replicas: Replicas::Fixed(3), ..of_tunnel("web") };
     assert!(rewritten().run(&scaled, &token("first")).contains("spec.replicas: 2 -> 3"));
     assert!(rewritten().run(&of_tunnel("web"), &token("second")).contains("apply Deployment"));
 }

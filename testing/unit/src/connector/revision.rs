@@ -1,7 +1,9 @@
 //! Tests that an upgrade keeps cloudflared's Pods, and that their next rollout brings the current defaults.
 
 use kinds::names::{self, connector as key};
-use routing::connector::{Contention, Customization, Decision, Location, Replicas, Settings, decide};
+use routing::connector::{
+    ConnectorSettings, Contention, Customization, Decision, Location, Replicas, decide,
+};
 use serde_json::{Value, json};
 
 use super::harness::{Cluster, flags, token};
@@ -13,9 +15,9 @@ fn chart_file() -> Customization {
     Customization::read(line).unwrap()
 }
 
-fn settings() -> Settings {
+fn settings() -> ConnectorSettings {
     let location = Location::Flags { namespace: "kflare-system".to_owned(), owner: None };
-    Settings { location, image: None, customization: Some(chart_file()), ..flags() }
+    ConnectorSettings { location, image: None, customization: Some(chart_file()), ..flags() }
 }
 
 /// A cluster with the Deployment that `d96b6082` wrote with its chart's defaults.
@@ -54,8 +56,8 @@ fn a_new_connector_has_the_current_defaults_with_the_charts_file() {
 
 #[test]
 fn an_upgrade_keeps_the_template_also_with_more_replicas_or_a_grace_period() {
-    let with_grace = Settings { extra_args: vec!["--grace-period=120s".to_owned()], ..settings() };
-    let scaled = Settings { replicas: Replicas::Fixed(2), ..settings() };
+    let with_grace = ConnectorSettings { extra_args: vec!["--grace-period=120s".to_owned()], ..settings() };
+    let scaled = ConnectorSettings { replicas: Replicas::Fixed(2), ..settings() };
     for settings in [settings(), with_grace, scaled] {
         let mut cluster = upgraded();
         let command = container(&mut cluster)["command"].as_array_mut().unwrap();
@@ -89,7 +91,7 @@ fn an_upgrade_keeps_the_probes_that_an_earlier_chart_gave_the_first_revision() {
 
 #[test]
 fn any_rollout_brings_the_current_defaults() {
-    let after = |settings: Settings, text: &str, rollout: &str| {
+    let after = |settings: ConnectorSettings, text: &str, rollout: &str| {
         let mut cluster = upgraded();
         cluster.run(&self::settings(), &token("first"));
         cluster.deployment()["metadata"]["annotations"]["deployment.kubernetes.io/revision"] = json!(rollout);
@@ -99,7 +101,7 @@ fn any_rollout_brings_the_current_defaults() {
     assert!(!after(settings(), "first", "1"));
     assert!(after(settings(), "second", "1"));
     let image = Some("cloudflare/cloudflared:2027.2.0".to_owned());
-    assert!(after(Settings { image, ..settings() }, "first", "1"));
+    assert!(after(ConnectorSettings { image, ..settings() }, "first", "1"));
     assert!(after(settings(), "first", "2"), "kubectl rollout restart");
 }
 
@@ -115,6 +117,6 @@ fn a_moving_tag_gets_the_current_defaults_at_once() {
 
 #[test]
 fn a_tunnel_without_routes_keeps_cloudflareds_normalization() {
-    let mut cluster = Cluster::is_in_sync(&Settings { serves_routes: false, ..settings() });
+    let mut cluster = Cluster::is_in_sync(&ConnectorSettings { serves_routes: false, ..settings() });
     assert!(!container(&mut cluster).to_string().contains(key::RAW_PATHS_VARIABLE));
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use expect_test::expect;
-use routing::connector::{ConnectorConfig, Customization, Pods, Replicas, Settings};
+use routing::connector::{ConnectorConfig, ConnectorSettings, Customization, Pods, Replicas};
 use serde_json::{Value, json};
 
 use super::harness::{Cluster, customized};
@@ -13,7 +13,7 @@ fn words(text: &str) -> Vec<String> {
 }
 
 fn pod(arguments: &str, file: &Value) -> Value {
-    let settings = Settings { extra_args: words(arguments), ..customized(&file.to_string()) };
+    let settings = ConnectorSettings { extra_args: words(arguments), ..customized(&file.to_string()) };
     Cluster::is_in_sync(&settings).template()["spec"].clone()
 }
 

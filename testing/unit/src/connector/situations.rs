@@ -3,8 +3,8 @@
 use expect_test::{Expect, expect, expect_file};
 use model::Lookup;
 use routing::connector::{
-    Contention, Decision, Hold, LiveObjects, LiveSecret, Location, Owner, Replicas, Settings, Step, Target,
-    TokenHash, decide, predecessor,
+    ConnectorSettings, Contention, Decision, Hold, LiveObjects, LiveSecret, Location, Owner, Replicas, Step,
+    Target, TokenHash, decide, predecessor,
 };
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ use super::harness::{Cluster, IMAGE, customized, flags, of_tunnel, token};
 /// steps.
 #[track_caller]
 fn after(
-    settings: &Settings,
+    settings: &ConnectorSettings,
     token: &Lookup<TokenHash>,
     happens: impl FnOnce(&mut Cluster),
     expected: &Expect,
@@ -142,7 +142,7 @@ fn a_token_that_somebody_wrote_into_the_secret_is_put_back() {
 #[test]
 fn while_the_token_cannot_be_read_the_rest_still_reaches_the_pods() {
     let unknown = Lookup::Unknown("403".to_owned());
-    let settings = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..flags() };
+    let settings = ConnectorSettings { image: Some("example.com/cloudflared:2".to_owned()), ..flags() };
     after(
         &settings,
         &unknown,
@@ -216,7 +216,7 @@ fn the_old_pod_stays_until_the_new_one_has_run_for_a_while() {
         let mut cluster = Cluster::is_in_sync(&settings);
         let rolling = json!({ "maxSurge": 0, "maxUnavailable": 1 });
         cluster.deployment()["spec"]["strategy"]["rollingUpdate"] = rolling;
-        let newer = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..settings };
+        let newer = ConnectorSettings { image: Some("example.com/cloudflared:2".to_owned()), ..settings };
         cluster.run(&newer, &token("first"));
         let spec = cluster.deployment()["spec"].clone();
         let strategy = json!({
@@ -232,7 +232,7 @@ fn an_image_is_run_as_it_is_written() {
     let old = "registry.example.com:5000/cloudflare-tunnel-ingress-controller";
     for image in ["registry.example.com:5000/cloudflared", "cloudflared:2026.10", old] {
         let mut cluster = Cluster::empty();
-        cluster.run(&Settings { image: Some(image.to_owned()), ..flags() }, &token("first"));
+        cluster.run(&ConnectorSettings { image: Some(image.to_owned()), ..flags() }, &token("first"));
         assert_eq!(cluster.template()["spec"]["containers"][0]["image"], image);
         let found = predecessor(&[cluster.deployment().clone()]).is_some();
         assert_eq!(found, image == old, "a port is no tag: {image}");
@@ -256,7 +256,7 @@ fn defaults_and_other_spellings_of_the_api_server_are_no_difference() {
 
 #[test]
 fn replicas_are_left_to_an_autoscaler_once_it_has_them() {
-    let settings = Settings { replicas: Replicas::External, ..flags() };
+    let settings = ConnectorSettings { replicas: Replicas::External, ..flags() };
     let scaled = |entry: Value| {
         move |cluster: &mut Cluster| {
             let deployment = cluster.deployment();
@@ -290,16 +290,17 @@ fn replicas_are_left_to_an_autoscaler_once_it_has_them() {
 
 #[test]
 fn what_is_not_known_is_not_written() {
-    let holds = |settings: &Settings, change: fn(&mut Cluster)| {
+    let holds = |settings: &ConnectorSettings, change: fn(&mut Cluster)| {
         let mut cluster = Cluster::is_in_sync(&flags());
         change(&mut cluster);
         // Change the image, so that a write would be needed.
-        let settings = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..settings.clone() };
+        let settings =
+            ConnectorSettings { image: Some("example.com/cloudflared:2".to_owned()), ..settings.clone() };
         let decision = decide(&settings, &token("second"), &cluster.standing, &Contention::default());
         let Decision::Hold(hold) = &decision else { panic!("{decision}") };
         format!("{hold}{}\n", if hold.needs_user_action() { " (needs somebody)" } else { "" })
     };
-    let owned = |owner: Lookup<Owner>| Settings {
+    let owned = |owner: Lookup<Owner>| ConnectorSettings {
         location: Location::Flags { namespace: "ctic-system".to_owned(), owner: Some(owner) },
         ..flags()
     };

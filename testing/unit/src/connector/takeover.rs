@@ -6,7 +6,7 @@
 
 use expect_test::expect_file;
 use model::Lookup;
-use routing::connector::{Customization, LiveObjects, LiveSecret, Location, Replicas, Settings};
+use routing::connector::{ConnectorSettings, Customization, LiveObjects, LiveSecret, Location, Replicas};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -37,13 +37,13 @@ impl Situation {
         serde_json::from_str(include_str!("../../testdata/old_connectors.json")).unwrap()
     }
 
-    fn settings(&self) -> Settings {
+    fn settings(&self) -> ConnectorSettings {
         let given = &self.settings;
         let mut settings = flags();
         if let (Location::Flags { owner, .. }, false) = (&mut settings.location, given.owner) {
             *owner = None;
         }
-        Settings {
+        ConnectorSettings {
             image: Some(given.image.clone()),
             pull_policy: given.pull_policy.clone(),
             protocol: given.protocol.clone(),
@@ -74,7 +74,7 @@ fn what_the_old_controller_left_runs_on_untouched_and_the_rest_is_written_once()
         let told = cluster.run(&situation.settings(), &token("first"));
         assert_eq!(cluster.template(), template, "{}: a Pod would be replaced", situation.name);
         let mut without_flag = situation.cluster();
-        without_flag.run(&Settings { image: None, ..situation.settings() }, &token("first"));
+        without_flag.run(&ConnectorSettings { image: None, ..situation.settings() }, &token("first"));
         assert_eq!(without_flag.template(), template, "{}: the image was not kept", situation.name);
         assert_eq!(cluster.run(&situation.settings(), &token("first")), "done\n", "{}", situation.name);
         text += &format!("{}\n{told}\n", situation.name);
@@ -87,7 +87,7 @@ fn a_roll_that_is_needed_anyway_adds_the_defaults_and_keeps_the_image() {
     for situation in Situation::all() {
         let mut cluster = situation.cluster();
         let before = cluster.template();
-        let settings = Settings { protocol: "quic".to_owned(), image: None, ..situation.settings() };
+        let settings = ConnectorSettings { protocol: "quic".to_owned(), image: None, ..situation.settings() };
         cluster.run(&settings, &token("first"));
         let after = cluster.template();
         assert_eq!(after["spec"]["containers"][0]["command"][2], "quic", "{}", situation.name);

@@ -1,7 +1,7 @@
 //! Tests for the defaults of a connector's Deployment: its image, security settings and rollout strategy.
 
 use kinds::names::connector::DEFAULT_IMAGE;
-use routing::connector::{Settings, Target};
+use routing::connector::{ConnectorSettings, Target};
 use serde_json::{Value, json};
 
 use super::harness::{Cluster, IMAGE, customized, flags, of_tunnel, token};
@@ -13,7 +13,7 @@ fn image(cluster: &mut Cluster) -> Value {
 #[test]
 fn a_new_connector_runs_cloudflares_image_and_is_restricted() {
     for settings in [flags(), of_tunnel("web")] {
-        let mut cluster = Cluster::is_in_sync(&Settings { image: None, ..settings });
+        let mut cluster = Cluster::is_in_sync(&ConnectorSettings { image: None, ..settings });
         assert_eq!(image(&mut cluster), DEFAULT_IMAGE);
         let pod = &cluster.template()["spec"];
         assert_eq!(pod["automountServiceAccountToken"], false);
@@ -34,7 +34,7 @@ fn a_new_connector_runs_cloudflares_image_and_is_restricted() {
 #[test]
 fn without_the_flag_the_image_is_kept_and_restored_after_an_edit() {
     let mut cluster = Cluster::is_in_sync(&flags());
-    let without_flag = Settings { image: None, ..flags() };
+    let without_flag = ConnectorSettings { image: None, ..flags() };
     assert_eq!(cluster.run(&without_flag, &token("first")), "done\n");
     let pod = &mut cluster.deployment()["spec"]["template"]["spec"];
     pod["containers"][0]["image"] = json!("example.com/other:1");
@@ -54,7 +54,7 @@ fn a_removed_false_is_restored() {
 #[test]
 fn the_connector_of_an_earlier_kflare_is_restarted_only_by_a_new_token() {
     let recorded = include_str!("../../testdata/earlier_connector_of_tunnel.json");
-    let settings = Settings { image: None, ..of_tunnel("web") };
+    let settings = ConnectorSettings { image: None, ..of_tunnel("web") };
     let mut cluster = Cluster::is_in_sync(&settings);
     *cluster.object(Target::Deployment) = serde_json::from_str(recorded).unwrap();
     let before = cluster.template();

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use expect_test::expect;
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::{Rule, Source};
+use routing::tunnel::rule::{Source, TunnelRule};
 use routing::tunnel::rules::{self, assemble};
 use routing::types::Notice;
 use serde_json::Value;
@@ -24,7 +24,7 @@ fn outcome(annotations: &str) -> String {
         .rules
         .iter()
         .find(|rule| rule.source != Source::Guard)
-        .map(Rule::to_json);
+        .map(TunnelRule::to_json);
     let mut rule = first.unwrap_or_default();
     let service = rule["service"].as_str().unwrap().replace("web-a.apps.svc.cluster.local:80", "");
     let path = rule.get("path").and_then(Value::as_str).unwrap_or("-").to_owned();

@@ -2,7 +2,7 @@
 
 use kinds::cloudflared::Configuration;
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::assemble;
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ use super::harness::World;
 fn leads(rules: &str, asked: &[(&str, &str)]) {
     let world = World::read(&format!("ingresses: [{{name: apps/web, rules: [{rules}]}}]"));
     let rules = assemble(&world.exposed(), &[], &RetainedRules::new(), "cluster.local").rules;
-    let all: Vec<Value> = rules.iter().map(Rule::to_json).collect();
+    let all: Vec<Value> = rules.iter().map(TunnelRule::to_json).collect();
     let config = json!({ "ingress": all });
     let read = Configuration::read(&config).unwrap();
     for (url, expected) in asked {

@@ -13,7 +13,7 @@ use model::Lookup;
 use routing::source::ingress::{self, SOURCE};
 use routing::tunnel::change::{Change, change};
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::{Assembled, Rule};
+use routing::tunnel::rule::{Assembled, TunnelRule};
 use routing::tunnel::rules::{self, assemble};
 use routing::types::backend::ServiceSpec;
 use routing::types::sources::SourceSettings;
@@ -216,7 +216,7 @@ pub(super) fn check(yaml: &str, expected: &Expect) {
     let mut exposed = world.exposed();
     let assembled = assemble(&exposed, &world.live, &RetainedRules::new(), "cluster.local");
     expected.assert_eq(&told(&exposed, &assembled));
-    let now: Vec<Value> = assembled.rules.iter().map(Rule::to_json).collect();
+    let now: Vec<Value> = assembled.rules.iter().map(TunnelRule::to_json).collect();
     let config = json!({ "ingress": now });
     Configuration::read(&config).unwrap();
     exposed.reverse();

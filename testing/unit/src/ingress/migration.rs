@@ -3,7 +3,7 @@
 use expect_test::{Expect, expect};
 use routing::tunnel::handover::RetainedRules;
 use routing::tunnel::migration::routing_changes;
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::assemble;
 use serde_json::Value;
 
@@ -17,7 +17,7 @@ fn check(yaml: &str, expected: &Expect) {
     let changes = routing_changes(&all, &world.live, &wanted, &Default::default());
     let lines: Vec<String> = changes.iter().map(|(key, change)| format!("{key}: {change}\n")).collect();
     expected.assert_eq(&lines.concat());
-    let applied: Vec<Value> = wanted.iter().map(Rule::to_json).collect();
+    let applied: Vec<Value> = wanted.iter().map(TunnelRule::to_json).collect();
     assert_eq!(routing_changes(&all, &applied, &wanted, &Default::default()), []);
 }
 

@@ -16,7 +16,7 @@ use proptest::sample::{select, subsequence};
 use routing::dns::desired::desired_hosts;
 use routing::dns::{LiveRecords, ZoneScope, plan_zone};
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::assemble;
 use routing::types::{Exposed, ExposureContext, NOT_FOUND, Services};
 use serde_json::{Value, json};
@@ -138,13 +138,13 @@ fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<Arc<Exposed>> {
     all.iter().map(|one| expose(&one.json(), &around)).collect()
 }
 
-fn rules(all: &[Made]) -> Vec<Rule> {
+fn rules(all: &[Made]) -> Vec<TunnelRule> {
     assemble(&exposed(all, &[]), &[], &RetainedRules::new(), "cluster.local").rules
 }
 
 /// A model of cloudflared that runs with these rules.
-fn connectors(rules: &[Rule]) -> Configuration {
-    let rules: Vec<Value> = rules.iter().map(Rule::to_json).collect();
+fn connectors(rules: &[TunnelRule]) -> Configuration {
+    let rules: Vec<Value> = rules.iter().map(TunnelRule::to_json).collect();
     Configuration::read(&json!({ "ingress": rules })).unwrap()
 }
 
@@ -305,10 +305,10 @@ proptest! {
         // Rules of a deleted Ingress are not kept for a held one, so this test deletes no Ingress.
         let all: Vec<Made> = all.into_iter().map(|one| Made { going: false, ..one }).collect();
         let before = exposed(&all, &[]);
-        let standing: Vec<Value> = assemble(&before, &[], &RetainedRules::new(), "cluster.local").rules.iter().map(Rule::to_json).collect();
+        let standing: Vec<Value> = assemble(&before, &[], &RetainedRules::new(), "cluster.local").rules.iter().map(TunnelRule::to_json).collect();
         let records = apply(&[], &plan(&before, &[]));
         let after = exposed(&all, &unknown);
-        let now: Vec<Value> = assemble(&after, &standing, &RetainedRules::new(), "cluster.local").rules.iter().map(Rule::to_json).collect();
+        let now: Vec<Value> = assemble(&after, &standing, &RetainedRules::new(), "cluster.local").rules.iter().map(TunnelRule::to_json).collect();
         let lost: Vec<&Value> = standing.iter().filter(|rule| !now.contains(rule)).collect();
         prop_assert!(lost.is_empty(), "{lost:?} are lost in {now:?}");
         let plans = plan(&after, &records);

@@ -3,7 +3,7 @@
 
 use expect_test::{Expect, expect};
 use routing::tunnel::handover::{RetainedRules, RoutedRules, routed_rules};
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::{assemble, assemble_without_suspects};
 use routing::types::Notice;
 use serde_json::Value;
@@ -18,10 +18,10 @@ const NEIGHBOUR: &str = "{name: apps/near, rules: [{host: a.example.com, paths: 
 /// each must be produced again once it is live.
 fn check(big: &str, neighbour: &str, expected: &Expect) {
     let exposed = |one: &str, other: &str| World::read(&format!("ingresses: [{one}, {other}]")).exposed();
-    let json = |rules: &[Rule]| rules.iter().map(Rule::to_json).collect::<Vec<Value>>();
+    let json = |rules: &[TunnelRule]| rules.iter().map(TunnelRule::to_json).collect::<Vec<Value>>();
     let (stood, all) =
         (assemble(&exposed(BIG, NEIGHBOUR), &[], &RetainedRules::new(), DOMAIN), exposed(big, neighbour));
-    let lists = |rules: &[Rule], routed: &RoutedRules| {
+    let lists = |rules: &[TunnelRule], routed: &RoutedRules| {
         let why = Notice::NotWritten("refused".to_owned());
         assemble_without_suspects(&all, (&json(rules), routed), &RetainedRules::new(), DOMAIN, &why)
     };

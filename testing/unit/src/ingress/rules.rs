@@ -5,7 +5,7 @@ use expect_test::expect;
 use model::Lookup;
 use routing::tunnel::change::{Change, NewConfig, change, derived};
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::assemble;
 use serde_json::{Value, json};
 
@@ -201,7 +201,7 @@ fn what_goes_leaves_its_rules_to_whoever_stays() {
     );
 }
 
-fn rules_of(yaml: &str) -> Vec<Rule> {
+fn rules_of(yaml: &str) -> Vec<TunnelRule> {
     let world = World::read(yaml);
     assemble(&world.exposed(), &world.live, &RetainedRules::new(), "cluster.local").rules
 }
@@ -263,7 +263,7 @@ fn five_thousand_rules_are_one_list_in_one_order() {
     let backwards: Vec<String> = paths.iter().rev().cloned().collect();
     assert_eq!(rules.len(), 5_002);
     assert_eq!(rules, rules_of(&world(&backwards)));
-    let live: Vec<Value> = rules.iter().map(Rule::to_json).collect();
+    let live: Vec<Value> = rules.iter().map(TunnelRule::to_json).collect();
     let live = Lookup::Found(json!({ "ingress": live }));
     assert_eq!(change(&live, &rules), Change::Nothing);
     let more: Vec<String> = paths.into_iter().chain(["Prefix /more web-b:80".to_owned()]).collect();

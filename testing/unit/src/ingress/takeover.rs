@@ -14,7 +14,7 @@ use routing::dns::desired::{TunnelName, desired_hosts};
 use routing::dns::{LiveRecords, ZoneScope, plan_zone};
 use routing::tunnel::change::{Change, NewConfig, change};
 use routing::tunnel::handover::RetainedRules;
-use routing::tunnel::rule::Rule;
+use routing::tunnel::rule::TunnelRule;
 use routing::tunnel::rules::{assemble, live_rules};
 use routing::types::comment::Template;
 use routing::types::{Exposed, ExposureContext, Selection, Services};
@@ -116,7 +116,7 @@ impl Situation {
         let mut lines = Vec::new();
         if let Change::Put { .. } = change(&live, &assembled.rules) {
             let config = serde_json::json!(NewConfig::new(live.found(), &assembled.rules));
-            let wanted: Vec<Value> = assembled.rules.iter().map(Rule::to_json).collect();
+            let wanted: Vec<Value> = assembled.rules.iter().map(TunnelRule::to_json).collect();
             assert_eq!(live_rules(&config), wanted);
             let gone = standing.iter().filter(|rule| !wanted.contains(rule));
             lines.extend(gone.map(|rule| format!("- {rule}")));

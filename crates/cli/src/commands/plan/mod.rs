@@ -51,7 +51,7 @@ pub use self::arguments::{Output, PlanArguments};
 use self::dry_run::Planner;
 use self::finding::Findings;
 use self::overlay::{Intent, OverlayError};
-use self::settings::Settings;
+use self::settings::PlanSettings;
 use self::text::markdown;
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
@@ -142,8 +142,8 @@ async fn planned_with(
         || !arguments.url.is_empty()
         || arguments.prune
         || is_for_visitors;
-    let Settings { config, notes, routine_notes, gaps, has_deployment } =
-        Settings::read(arguments, inventory, is_about_routes).await?;
+    let PlanSettings { config, notes, routine_notes, gaps, has_deployment } =
+        PlanSettings::read(arguments, inventory, is_about_routes).await?;
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
     let question = PlanRequest {
         manifests,

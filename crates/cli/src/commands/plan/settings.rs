@@ -14,7 +14,7 @@ use crate::cluster::{ClusterError, OperatorSettings, Search, Secrets};
 use crate::flags::controllers::Controller;
 use crate::preview::inventory::Inventory;
 
-pub(super) struct Settings {
+pub(super) struct PlanSettings {
     pub(super) config: Box<Config>,
     /// They say which operator was found, and where the plan differs from it.
     pub(super) notes: Vec<String>,
@@ -26,7 +26,7 @@ pub(super) struct Settings {
     pub(super) has_deployment: bool,
 }
 
-impl Settings {
+impl PlanSettings {
     pub(super) async fn read(
         arguments: &PlanArguments,
         cluster: Option<&Inventory>,

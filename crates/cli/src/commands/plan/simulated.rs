@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::Context;
 use jiff::Timestamp;
 use kinds::Key;
-use model::{MemberId, Settings};
+use model::{MemberId, ResourceSettings};
 use operator::preview::{Scope, Visitors, preview};
 use operator::{Config, Transport};
 
@@ -47,7 +47,8 @@ pub async fn visitors(
     is_deletion: bool,
 ) -> anyhow::Result<Visitors> {
     // As in the command, no deletion waits for a successor.
-    config.settings = Settings { rename_grace: Duration::ZERO, ..Settings::clone(&config.settings) }.into();
+    config.settings =
+        ResourceSettings { rename_grace: Duration::ZERO, ..ResourceSettings::clone(&config.settings) }.into();
     let manifests = manifest::parse("edit.json", &manifest.to_string())?;
     let inventory =
         inventory(&manifests, client, "the sandbox".to_owned(), &ProgressHandle::default()).await?;

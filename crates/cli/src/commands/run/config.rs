@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use model::Settings;
+use model::ResourceSettings;
 use operator::cloudflare::budgets::Budgets;
 use operator::cloudflare::transport;
 use operator::{Config, LeaderConfig};
@@ -41,7 +41,7 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
         // Twice as many, so that one busy kind cannot hold up the others.
         config.concurrency = config.concurrency.max(2 * config.concurrency_per_kind);
     }
-    config.settings = Arc::new(Settings {
+    config.settings = Arc::new(ResourceSettings {
         events_expire: true,
         has_tenants: arguments.ingress.has_host_owners(),
         trusted: arguments.ingress.trusted(namespace),
@@ -125,7 +125,7 @@ mod tests {
              --max-concurrent-reconciles=5 --reconcile-timeout=0 --cloudflare-rate-limit=900 --instance-id=staging",
         )
         .unwrap();
-        let expected = Settings {
+        let expected = ResourceSettings {
             instance_id: "staging".to_owned(),
             observes_only: true,
             rename_grace: Duration::from_secs(30),
@@ -133,7 +133,7 @@ mod tests {
             token_expiry_warning: Duration::from_hours(1),
             events_expire: true,
             secret_namespaces: ["a".to_owned()].into(),
-            ..Settings::default()
+            ..ResourceSettings::default()
         };
         assert_eq!(*config.settings, expected);
         assert_eq!(configured("--instance-id=").unwrap().settings.instance_id, "");

@@ -11,7 +11,7 @@ use routing::index::preview::{Routes, TunnelRoutes};
 use routing::reconcile::acts::annotate_tunnel;
 use routing::source::ingress::INGRESS;
 use routing::tunnel::attribution::OF_OTHER_CLUSTERS;
-use routing::tunnel::rule::{Rule, Source};
+use routing::tunnel::rule::{Source, TunnelRule};
 use routing::types::RouteState;
 
 use crate::output::terminal;
@@ -136,7 +136,7 @@ fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
     tunnel.rules.iter().any(is_kept_rule)
 }
 
-fn is_kept_rule(rule: &Rule) -> bool {
+fn is_kept_rule(rule: &TunnelRule) -> bool {
     matches!(&rule.source, Source::Kept(key) | Source::Last(Some(key)) if key.name != OF_OTHER_CLUSTERS)
 }
 

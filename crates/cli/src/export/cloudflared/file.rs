@@ -46,7 +46,7 @@ type Unknown = BTreeMap<String, IgnoredAny>;
 /// The fields are typed as in cloudflared, so that a hostname such as `1.10` or a switch such as `yes` means the same.
 #[derive(Deserialize)]
 struct File {
-    ingress: Option<Vec<Rule>>,
+    ingress: Option<Vec<FileRule>>,
     #[serde(rename = "originRequest")]
     origin: Option<Origin>,
     #[serde(flatten)]
@@ -54,7 +54,7 @@ struct File {
 }
 
 #[derive(Deserialize)]
-struct Rule {
+struct FileRule {
     hostname: Option<String>,
     path: Option<String>,
     service: Option<String>,
@@ -156,7 +156,7 @@ pub(super) fn parse(text: &str) -> anyhow::Result<Parsed> {
 
 impl Parsed {
     /// Adds a rule. A TunnelConfiguration has no settings for the whole tunnel, so each rule gets the `common` ones.
-    fn add_rule(&mut self, place: &str, rule: Rule, common: &Map<String, Value>) -> anyhow::Result<()> {
+    fn add_rule(&mut self, place: &str, rule: FileRule, common: &Map<String, Value>) -> anyhow::Result<()> {
         self.ignore(place, &rule.unknown);
         let service = rule.service.unwrap_or_default();
         let mut settings = if forwards(&service) { common.clone() } else { Map::new() };
@@ -202,7 +202,7 @@ impl Parsed {
         let origin =
             serde_json::from_value(settings.into()).ok().context("a setting of the origin is invalid")?;
         let rule =
-            Rule { hostname: None, path: None, service: Some(service), origin, unknown: Unknown::new() };
+            FileRule { hostname: None, path: None, service: Some(service), origin, unknown: Unknown::new() };
         self.add_rule("url", rule, &Map::new())
     }
 

@@ -39,7 +39,7 @@ const TTL_DEFAULT: u32 = 3_600;
 const UNITS: [(char, u32); 5] = [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400), ('w', 604_800)];
 
 /// A record. Names have no final dot, except for the root.
-pub(super) struct Record {
+pub(super) struct ZoneFileRecord {
     pub(super) position: usize,
     pub(super) name: String,
     pub(super) record_type: String,
@@ -69,11 +69,11 @@ struct Loader {
     ttls: BTreeMap<RecordSet, u32>,
     counted: usize,
     added_bytes: usize,
-    records: Vec<Record>,
+    records: Vec<ZoneFileRecord>,
     lines: Lines,
 }
 
-pub(super) fn load(path: &Path, text: &str, zone: &str) -> anyhow::Result<(Vec<Record>, Lines)> {
+pub(super) fn load(path: &Path, text: &str, zone: &str) -> anyhow::Result<(Vec<ZoneFileRecord>, Lines)> {
     let directory =
         path.canonicalize().ok().filter(|it| it.is_file()).and_then(|it| Some(it.parent()?.to_owned()));
     let mut loader =
@@ -91,7 +91,7 @@ pub(super) fn load(path: &Path, text: &str, zone: &str) -> anyhow::Result<(Vec<R
     Ok((loader.records, loader.lines))
 }
 
-impl Record {
+impl ZoneFileRecord {
     fn set(&self) -> RecordSet {
         (self.name.to_ascii_lowercase(), self.record_type.clone())
     }
@@ -264,7 +264,7 @@ impl Loader {
         words: &[&str],
         comment: &str,
         position: usize,
-    ) -> Result<Record, &'static str> {
+    ) -> Result<ZoneFileRecord, &'static str> {
         let (ttl, record_type, words) = head(words)?;
         if record_type == "SOA" && ttl.or(self.default_ttl).or(self.last_ttl).is_none() {
             self.default_ttl = words.last().and_then(|minimum| seconds(minimum).ok());
@@ -294,7 +294,15 @@ impl Loader {
             let note = "the text in {} is not in double quotes, so it loses its spaces and ends at a semicolon; put quotes around it";
             self.lines.note(position, note);
         }
-        Ok(Record { position, name, record_type, ttl, data, comment: comment.to_owned(), doubtful_target })
+        Ok(ZoneFileRecord {
+            position,
+            name,
+            record_type,
+            ttl,
+            data,
+            comment: comment.to_owned(),
+            doubtful_target,
+        })
     }
 }
 

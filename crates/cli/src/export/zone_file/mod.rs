@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 use self::entries::Entries;
 pub(super) use self::lines::Lines;
-use self::load::Record;
+use self::load::ZoneFileRecord;
 use super::object::{Inventory, Object, RECORD, State, ZONE};
 use super::{foreign, names};
 use crate::cloudflare::is_in_zone;
@@ -101,7 +101,7 @@ fn zone_name(text: &str) -> Option<String> {
 }
 
 /// Checks what depends on other records. Returns the notes that are not shared by several lines.
-fn check_together(records: &[Record], zone: &str, lines: &mut Lines) -> Vec<String> {
+fn check_together(records: &[ZoneFileRecord], zone: &str, lines: &mut Lines) -> Vec<String> {
     let records = Vec::from_iter(records.iter().filter(|it| obstacle(it, zone).is_none()));
     let names = |is_wanted: fn(&str) -> bool| -> BTreeSet<String> {
         records
@@ -163,7 +163,7 @@ fn mark_repeats(objects: &mut [Object], lines: &Lines) {
 }
 
 /// Returns the record within the limits of every plan, and the notes for its line. Defaults are left out to save memory.
-fn wire(record: &Record, is_from_cloudflare: bool) -> (Value, Vec<&'static str>) {
+fn wire(record: &ZoneFileRecord, is_from_cloudflare: bool) -> (Value, Vec<&'static str>) {
     let mut notes = Vec::new();
     let ttl = if record.ttl == TTL_AUTOMATIC { record.ttl } else { record.ttl.clamp(TTL_MIN, TTL_MAX) };
     if ttl != record.ttl {
@@ -228,7 +228,7 @@ fn split_tags(text: &str) -> Vec<String> {
     tags.into_iter().chain([tag]).filter(|tag| !tag.is_empty()).collect()
 }
 
-fn obstacle(record: &Record, zone: &str) -> Option<String> {
+fn obstacle(record: &ZoneFileRecord, zone: &str) -> Option<String> {
     let name = domain_name::canonical(&record.name);
     let why = match record.record_type.as_str() {
         "SOA" | "RRSIG" | "NSEC" | "NSEC3" | "NSEC3PARAM" | "CDS" | "CDNSKEY" => {

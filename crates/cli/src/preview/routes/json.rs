@@ -4,7 +4,7 @@ use model::dns::{HostOutcome, HostPlan, RecordWrite};
 use resources::predict::{shown, shown_value};
 use routing::index::preview::TunnelRoutes;
 use routing::tunnel::opened::Opened;
-use routing::tunnel::rule::{Rule, Source};
+use routing::tunnel::rule::{Source, TunnelRule};
 use serde_json::{Value, json};
 
 use super::urls::{NumberedRule, Served, UrlMatch};
@@ -43,7 +43,7 @@ fn tunnel(tunnel: &TunnelRoutes, served: &RoutingPlan) -> Value {
     })
 }
 
-fn rule((rule, difference): (&Rule, Difference)) -> Value {
+fn rule((rule, difference): (&TunnelRule, Difference)) -> Value {
     let (why, ingress) = match &rule.source {
         Source::Declared(key) => ("ingress", Some(key)),
         Source::Kept(key) => ("kept", Some(key)),

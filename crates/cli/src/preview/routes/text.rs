@@ -12,7 +12,7 @@ use resources::predict::{shown, shown_value};
 use routing::index::preview::{LiveState, TunnelRoutes};
 use routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use routing::tunnel::opened::Opened;
-use routing::tunnel::rule::{Rule, Source};
+use routing::tunnel::rule::{Source, TunnelRule};
 use routing::types::Notice;
 use serde_json::Value;
 use trace::LoginAt;
@@ -88,7 +88,7 @@ fn marked(text: String, is_anyway: bool) -> String {
 }
 
 /// Says where a rule comes from.
-fn source(rule: &Rule, tunnel: &TunnelRoutes) -> String {
+fn source(rule: &TunnelRule, tunnel: &TunnelRoutes) -> String {
     match &rule.source {
         Source::Declared(key) => label(key),
         Source::Kept(key) if key.name == OF_OTHER_CLUSTERS => match &tunnel.kept_for {
@@ -121,7 +121,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
     };
     title(out, &format!("{name}, in match order{state}"), style);
     let differences = differences(tunnel);
-    let row = |index: usize, rule: &Rule| {
+    let row = |index: usize, rule: &TunnelRule| {
         let sign = match differences[index] {
             Difference::New => sign("+", Tone::Good),
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),

@@ -1,6 +1,6 @@
 //! Parses the options of the `world` and `cluster` commands.
 
-use model::Settings;
+use model::ResourceSettings;
 use model::trusted::TrustedNamespaces;
 use routing::types::HostOwnership;
 
@@ -78,7 +78,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
 }
 
 /// Parses an option for one of the flags that apply to every resource.
-fn set_setting(settings: &mut Settings, word: &str) -> Result<(), Problem> {
+fn set_setting(settings: &mut ResourceSettings, word: &str) -> Result<(), Problem> {
     match word.split_once('=') {
         Some(("trusted", list)) => {
             settings.trusted = TrustedNamespaces::new(list.split(','), kinds::names::SECRET_NAMESPACE)

@@ -5,7 +5,7 @@ use super::form;
 use crate::project::Kind;
 use crate::table::{
     After, Contents, ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy,
-    Reference, Routes, Ruleset, Secret, Settings, Singleton, Table, Type, Unset,
+    Reference, Routes, Ruleset, Secret, SettingsRoutes, Singleton, Table, Type, Unset,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
@@ -163,7 +163,7 @@ fn singleton(whole: &Singleton) -> Code {
     }
 }
 
-fn settings(table: &Table, settings: &Settings) -> Code {
+fn settings(table: &Table, settings: &SettingsRoutes) -> Code {
     let routes = &table.routes;
     let at_item = |wire: &str, on_off: bool| {
         Some(literal!(settings => Endpoint {
@@ -189,7 +189,7 @@ fn settings(table: &Table, settings: &Settings) -> Code {
         Some(literal!(own => Endpoint { path, wire: Code::text(wire), at, on_off, only_if_named, absent_code, read_only, permission: permission(needed) }))
     });
     let endpoints = at_item("", false).filter(|_| is_shared).into_iter().chain(own);
-    literal!(settings => Settings { endpoints: Code::Slice(endpoints.collect()), after, toggles })
+    literal!(settings => SettingsRoutes { endpoints: Code::Slice(endpoints.collect()), after, toggles })
 }
 
 fn shape(table: &Table, stem: &str) -> Code {

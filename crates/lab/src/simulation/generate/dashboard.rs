@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use super::objects::Record;
+use super::objects::DrawnRecord;
 use super::{Generator, value};
 
 impl Generator {
@@ -36,7 +36,7 @@ impl Generator {
     pub(super) fn change_record(&mut self) {
         let index = self.any_record();
         let record = self.records[index].clone();
-        let Record { kind, .. } = record;
+        let DrawnRecord { kind, .. } = record;
         let name = self.full_name(&record);
         let line = match self.random.below(6) {
             0 => format!("cf set record {name} {kind} ttl=7200"),

@@ -41,7 +41,7 @@ pub(super) use self::logins::LoginSort;
 pub use self::logins::{FIRST_LOGIN_SEED, FIRST_PATHS_SEED};
 pub use self::mixed::FIRST_MIXED_SEED;
 pub use self::moves::FIRST_MOVES_SEED;
-use self::objects::{Account, Record, Zone};
+use self::objects::{Account, DrawnRecord, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 pub use self::pair::FIRST_PAIR_SEED;
 pub use self::publisher::FIRST_PUBLISHER_SEED;
@@ -188,7 +188,7 @@ struct Generator {
     faults: Vec<(&'static str, &'static str)>,
     accounts: Vec<Account>,
     zones: Vec<Zone>,
-    records: Vec<Record>,
+    records: Vec<DrawnRecord>,
     lines: Vec<String>,
 }
 

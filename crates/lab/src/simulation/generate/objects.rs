@@ -35,7 +35,7 @@ pub(super) struct Zone {
 
 /// A record's object.
 #[derive(Clone, Debug)]
-pub(super) struct Record {
+pub(super) struct DrawnRecord {
     pub(super) object: String,
     pub(super) zone: usize,
     pub(super) host: String,
@@ -108,18 +108,23 @@ impl Generator {
                 1 if adopts => Some("adopt"),
                 _ => None,
             };
-            let record = Record { object: format!("r{index}"), zone, host, kind, version: 0, fields, policy };
+            let record =
+                DrawnRecord { object: format!("r{index}"), zone, host, kind, version: 0, fields, policy };
             if kind == "NS" && self.random.chance(60) {
                 // A DS stands only beside the NS that delegates its name.
-                self.records.push(Record { object: format!("r{index}-ds"), kind: "DS", ..record.clone() });
+                self.records.push(DrawnRecord {
+                    object: format!("r{index}-ds"),
+                    kind: "DS",
+                    ..record.clone()
+                });
             }
             if self.random.chance(15) {
                 // The same once more: only one of the two can have it.
-                self.records.push(Record { object: format!("r{index}-twin"), ..record.clone() });
+                self.records.push(DrawnRecord { object: format!("r{index}-twin"), ..record.clone() });
             }
             if self.random.chance(10) {
                 // Another value of the same set.
-                self.records.push(Record {
+                self.records.push(DrawnRecord {
                     object: format!("r{index}-other"),
                     version: 40,
                     ..record.clone()
@@ -157,7 +162,7 @@ impl Generator {
         lines
     }
 
-    pub(super) fn record_manifest(&self, record: &Record) -> Value {
+    pub(super) fn record_manifest(&self, record: &DrawnRecord) -> Value {
         let zone = &self.zones[record.zone];
         let mut spec = record.spec();
         spec["zoneRef"] = json!({ "name": zone.object });
@@ -167,12 +172,12 @@ impl Generator {
     }
 
     /// `dnsrecord/r1 -n apps`.
-    pub(super) fn record_word(&self, record: &Record) -> String {
+    pub(super) fn record_word(&self, record: &DrawnRecord) -> String {
         format!("dnsrecord/{} -n {}", record.object, self.zones[record.zone].namespace)
     }
 
     /// The record's name in Cloudflare, with its final dot.
-    pub(super) fn full_name(&self, record: &Record) -> String {
+    pub(super) fn full_name(&self, record: &DrawnRecord) -> String {
         let domain = self.zones[record.zone].domain;
         match record.host.to_lowercase().as_str() {
             "@" => format!("{domain}."),
@@ -209,7 +214,7 @@ impl Zone {
     }
 }
 
-impl Record {
+impl DrawnRecord {
     /// What may change in its spec.
     pub(super) fn spec(&self) -> Value {
         let mut spec = value::of(self.kind, self.version);

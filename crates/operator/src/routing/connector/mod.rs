@@ -15,8 +15,8 @@ use kube::core::ApiResource;
 use model::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use model::{Event, Lookup, MemberId, NextCheck, namespace_owner};
 use routing::connector::{
-    ConnectorConfig, Decision, Hold, Location, Owner, Settings, Step, Target, TokenHash, decide, interim,
-    predecessor, remove, stop,
+    ConnectorConfig, ConnectorSettings, Decision, Hold, Location, Owner, Step, Target, TokenHash, decide,
+    interim, predecessor, remove, stop,
 };
 use routing::index::previous::{ConnectorPlace, RunningTunnels};
 use routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
@@ -188,7 +188,7 @@ async fn apply_steps(
     let serves_routes = work.plan(|cx| cx.index.serves_routes(tunnel)) == Some(true);
     for _ in 0..STEPS_MAX {
         let (location, parts, listed, about) = connector.state(work, config).await?;
-        let mut settings = Settings { is_lagging, ..settings(config, location, serves_routes) };
+        let mut settings = ConnectorSettings { is_lagging, ..settings(config, location, serves_routes) };
         let live = parts.standing(connector.own(listed.as_deref())).await?;
         let listed = listed.unwrap_or_default();
         if place == ConnectorPlace::Interim {
@@ -313,8 +313,8 @@ fn held(work: &ReconcileContext<'_>, tunnel: &str, hold: &Hold, about: EventTarg
     ReconcileError::until(hold.to_string(), pause)
 }
 
-fn settings(config: &ConnectorConfig, location: Location, serves_routes: bool) -> Settings {
-    Settings {
+fn settings(config: &ConnectorConfig, location: Location, serves_routes: bool) -> ConnectorSettings {
+    ConnectorSettings {
         location,
         image: config.image.clone(),
         pull_policy: config.pull_policy.clone(),

@@ -62,7 +62,7 @@ struct Failed {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Record {
+struct RecordLabels {
     operation: &'static str,
     record_type: &'static str,
 }
@@ -78,7 +78,7 @@ pub struct RoutingMetrics {
     synced: Gauge<f64, AtomicU64>,
     exposures: Gauge,
     errors: Family<Failed, Counter>,
-    records: Family<Record, Counter>,
+    records: Family<RecordLabels, Counter>,
     overwrites: Counter,
     unavailable: Family<Connector, Gauge>,
 }
@@ -146,7 +146,7 @@ impl RoutingMetrics {
     pub fn wrote(&self, operation: Operation, record_type: &str) {
         let record_type = if record_type == "TXT" { "TXT" } else { "CNAME" };
         if let Some(operation) = operation.verb() {
-            self.records.get_or_create(&Record { operation, record_type }).inc();
+            self.records.get_or_create(&RecordLabels { operation, record_type }).inc();
         }
     }
 }

@@ -13,7 +13,7 @@ use kinds::json::{put, text};
 use kinds::names::routing::TUNNEL_KIND;
 use kinds::table::Paging;
 use model::dns::{Served, Standby};
-use model::failover::{self, Connection, Move, Notes, Rule, Rules, Site, Tunnel, Withdrawal};
+use model::failover::{self, Connection, FailoverRule, Move, Notes, Rules, Site, Tunnel, Withdrawal};
 use model::limits::{MOVE_RECHECK, POLL_INTERVAL_MAX};
 use model::registry::{Cluster, Note, RegistryRequest};
 use model::request::request;
@@ -80,7 +80,8 @@ impl<'s> Sites<'s> {
             Rules::default()
         } else {
             let answer = self.reads.find(CONFIGURATION, id);
-            let list = Rule::read_all(self.pointer.registry, id, &answer["config"]).map(|(rule, _)| rule);
+            let list =
+                FailoverRule::read_all(self.pointer.registry, id, &answer["config"]).map(|(rule, _)| rule);
             // The rules of a tunnel that is configured by a file cannot be read.
             if answer["source"] == "local" {
                 Rules::unneeded()

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::exception::is_exception;
 use super::lifecycle::{ensure_due, proof};
-use super::order::{self, Position, Rule, State};
+use super::order::{self, OrderedRule, Position, State};
 use super::request::{POSITION, Target, level};
 
 /// The status field that stores the priority at which the rule was last in sync.
@@ -43,7 +43,12 @@ pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
             (None, Err(_)) => (None, State::Fixed),
         };
         if !member.object.is_deleting() && (index.is_some() || state == State::Written) {
-            rules.push(Rule { index, anchor, state, starts_first: is_exception(member) && !live.is_empty() });
+            rules.push(OrderedRule {
+                index,
+                anchor,
+                state,
+                starts_first: is_exception(member) && !live.is_empty(),
+            });
             owners.push(at);
         }
     }

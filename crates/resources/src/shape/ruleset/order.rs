@@ -31,7 +31,7 @@ pub(crate) enum State {
 
 /// The rule of one resource.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Rule {
+pub(crate) struct OrderedRule {
     /// The index in the entry point, or `None` for a rule that is about to be created.
     pub(crate) index: Option<usize>,
     /// The position in the spec. Rules with the same anchor, or without one, are ordered among themselves.
@@ -45,7 +45,7 @@ pub(crate) struct Rule {
 ///
 /// `rules` are in the desired order. `shared` holds the indexes of the rules that other kflare installations manage.
 /// Those may lie between an anchor and its rules, or two installations would keep displacing each other.
-pub(crate) fn positions(rules: &[Rule], shared: &BTreeSet<usize>) -> BTreeMap<usize, Position> {
+pub(crate) fn positions(rules: &[OrderedRule], shared: &BTreeSet<usize>) -> BTreeMap<usize, Position> {
     let mut groups: BTreeMap<Option<Position>, Vec<usize>> = BTreeMap::new();
     let mut passable = shared.clone();
     for (rank, rule) in rules.iter().enumerate() {
@@ -97,7 +97,7 @@ fn between(
     previous: Option<usize>,
     next: Option<usize>,
     rank: usize,
-    Rule { index, starts_first, .. }: Rule,
+    OrderedRule { index, starts_first, .. }: OrderedRule,
     fixed: &BTreeMap<usize, usize>,
 ) -> Option<Position> {
     let is_between =
@@ -126,7 +126,7 @@ const fn value(state: State) -> Value {
 
 /// Returns the most valuable subset of `candidates`, a map from rank to index, that is already in order. This takes
 /// quadratic time, which is fine for the 1,000 rules that the largest plan allows.
-fn staying(rules: &[Rule], candidates: &BTreeMap<usize, usize>) -> BTreeMap<usize, usize> {
+fn staying(rules: &[OrderedRule], candidates: &BTreeMap<usize, usize>) -> BTreeMap<usize, usize> {
     if candidates.values().is_sorted() {
         return candidates.clone();
     }

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use kinds::Reason;
 use model::dns::{Served, Standby, host_object};
 use model::failover::{
-    Connection, Lack, Move, Notes, Rule, Rules, Site, Tunnel, Withdrawal, lack, not_ready, readiness,
+    Connection, FailoverRule, Lack, Move, Notes, Rules, Site, Tunnel, Withdrawal, lack, not_ready, readiness,
     reason_to_move, standby_state, withdrawal,
 };
 use model::registry::{Cluster, Expiry, Query, Registry, Situation};
@@ -378,7 +378,7 @@ impl<'a> Placer<'a> {
         let answer = self.seen.get(self.source, endpoint, "read the rules of a tunnel")?;
         let mut by_host: BTreeMap<String, Rules> = BTreeMap::new();
         for (rule, service) in
-            answer.iter().flat_map(|answer| Rule::read_all(self.registry, tunnel, &answer["config"]))
+            answer.iter().flat_map(|answer| FailoverRule::read_all(self.registry, tunnel, &answer["config"]))
         {
             let Some(host) = rule.host.clone() else { continue };
             let rules = by_host.entry(host).or_default();

@@ -14,7 +14,7 @@ use crate::index::last_sync::{KeptBecause, Leaving};
 use crate::reconcile::step::Flow;
 use crate::tunnel::dot_segments;
 use crate::tunnel::live::LiveRule;
-use crate::tunnel::rule::{Rule, Source};
+use crate::tunnel::rule::{Source, TunnelRule};
 use crate::tunnel::shared::{Peers, Place, Sharing, resolve};
 use crate::types::{Exposed, NOT_FOUND, forwards};
 
@@ -58,7 +58,7 @@ impl TunnelRegistry<'_> {
     /// Finds the `live` rules that must stay, besides this cluster's `own`. `leaving` has what the zones have answered so far.
     pub(crate) fn left<'l>(
         &self,
-        own: &[Rule],
+        own: &[TunnelRule],
         live: &'l [Value],
         leaving: &BTreeMap<String, Leaving>,
     ) -> Left<'l> {
@@ -117,7 +117,7 @@ impl TunnelRegistry<'_> {
     /// Decides how the `rules` give way to peers. Adds the hosts that are about to lose a backend to `left.leaving`.
     pub(crate) fn sharing(
         &self,
-        rules: &[Rule],
+        rules: &[TunnelRule],
         exposed: &[Arc<Exposed>],
         live: &[Value],
         leaving: &BTreeMap<String, Leaving>,
@@ -165,7 +165,7 @@ impl TunnelRegistry<'_> {
         sharing
     }
 
-    fn peers_of(&self, rule: &Rule) -> Peers<'_> {
+    fn peers_of(&self, rule: &TunnelRule) -> Peers<'_> {
         let (registry, host, path) = (self.registry, rule.host.as_deref(), rule.path.as_deref());
         let object = self.object(host, path);
         let mut served_because =
@@ -190,7 +190,7 @@ impl TunnelRegistry<'_> {
     /// Returns the places at which this cluster asks for a login.
     pub(crate) fn register(
         &self,
-        rules: &[Rule],
+        rules: &[TunnelRule],
         exposed: &[Arc<Exposed>],
         live: &[Value],
         left: &Left<'_>,
@@ -241,7 +241,7 @@ impl TunnelRegistry<'_> {
     }
 
     /// Returns how this cluster holds a rule, if it does.
-    fn role(&self, rule: &Rule, object: u64, live: Option<&LiveRule<'_>>) -> Option<Role> {
+    fn role(&self, rule: &TunnelRule, object: u64, live: Option<&LiveRule<'_>>) -> Option<Role> {
         let query = Query::rule(object);
         // A held route keeps every rule that leads to its namespace, which may be a peer's.
         let may_be_of_peer =
@@ -258,12 +258,12 @@ impl TunnelRegistry<'_> {
 }
 
 /// The catch-all rule is not registered, unless a route has asked for it.
-fn is_registered(rule: &Rule) -> bool {
+fn is_registered(rule: &TunnelRule) -> bool {
     rule.route().is_some() || rule.host.is_some()
 }
 
 /// Whether a rule requires a login, or is closed because it cannot.
-fn wants_login(rule: &Rule, exposed: &[Arc<Exposed>]) -> bool {
+fn wants_login(rule: &TunnelRule, exposed: &[Arc<Exposed>]) -> bool {
     let is_protected =
         |route: &RouteKey| exposed.iter().any(|one| one.route.key == *route && one.access.is_some());
     match &rule.source {

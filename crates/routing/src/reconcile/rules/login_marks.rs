@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::reconcile::registration::TunnelRegistry;
 use crate::tunnel::live::LiveRule;
-use crate::tunnel::rule::{Rule, Source};
+use crate::tunnel::rule::{Source, TunnelRule};
 use crate::tunnel::shared::Place;
 
 #[derive(Default)]
@@ -34,7 +34,7 @@ impl LoginMarks {
     pub(super) fn set_logins(
         &mut self,
         mut logins: BTreeSet<Place>,
-        rules: &[Rule],
+        rules: &[TunnelRule],
         registry: &TunnelRegistry<'_>,
     ) {
         for rule in rules.iter().filter(|rule| login_mark::is_failure(&rule.service)) {
@@ -49,20 +49,20 @@ impl LoginMarks {
         self.logins = Some(logins);
     }
 
-    pub(super) fn is_needed(&self, rule: &Rule) -> bool {
+    pub(super) fn is_needed(&self, rule: &TunnelRule) -> bool {
         login_mark::is_failure(&rule.service)
             && !rule.has_check()
             && self.logins.as_ref().is_some_and(|logins| logins.contains(&rule.place()))
     }
 
     /// Whether rules that otherwise equal the live ones must be written.
-    pub(super) fn differ(&self, rules: &[Rule]) -> bool {
-        let needed = rules.iter().filter(|rule| self.is_needed(rule)).map(Rule::place);
+    pub(super) fn differ(&self, rules: &[TunnelRule]) -> bool {
+        let needed = rules.iter().filter(|rule| self.is_needed(rule)).map(TunnelRule::place);
         self.logins.is_some() && BTreeSet::from_iter(needed) != self.live
     }
 
     /// Returns a rule as it is written.
-    pub(super) fn json(&self, rule: &Rule) -> Value {
+    pub(super) fn json(&self, rule: &TunnelRule) -> Value {
         let mut json = rule.to_json();
         if self.is_needed(rule) {
             login_mark::add(&mut json);

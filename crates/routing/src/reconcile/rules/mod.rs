@@ -34,7 +34,7 @@ use crate::tunnel::audit::{TunnelState, rule_changes};
 use crate::tunnel::change::{Change, NewConfig, change, derived, differs};
 use crate::tunnel::handover::{RetainedRules, RoutedRules, live_routed_rules, routed, routed_rules};
 use crate::tunnel::host_ownership;
-use crate::tunnel::rule::{Assembled, Rule};
+use crate::tunnel::rule::{Assembled, TunnelRule};
 use crate::tunnel::rules::{assemble, assemble_without_suspects, live_rules};
 use crate::types::{Exposed, HoldReason, Notice, RouteState};
 
@@ -255,7 +255,7 @@ impl Rules {
         self.live.as_ref().map_or(&[], |answer| live_rules(&answer["config"]))
     }
 
-    fn differs(&self, wanted: &[Rule]) -> bool {
+    fn differs(&self, wanted: &[TunnelRule]) -> bool {
         differs(self.live.as_ref().map(|_| self.live_rules()), wanted)
     }
 

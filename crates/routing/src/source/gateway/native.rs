@@ -17,7 +17,7 @@ use super::attach::{Listener, attachments, parents, possible_hosts};
 use super::class::{self, Mode};
 use super::conditions::Problem;
 use super::objects::{GATEWAY, HTTP_ROUTE};
-use super::rules::{self, Rule, RulePath};
+use super::rules::{self, HttpRouteRule, RulePath};
 use super::{GATEWAYS, ROUTES, access, grant};
 use crate::source::interface::Inputs;
 use crate::source::{Topology, annotations, restriction};
@@ -248,7 +248,7 @@ fn allowed_hosts(route: &Resource, topology: &Topology) -> Option<Vec<Option<Str
 }
 
 /// Drops every rule if a Gateway requires client certificates, which cloudflared never sees.
-pub(super) fn close_for_client_certificates(rules: &mut [Rule], gateways: &[&Resource]) {
+pub(super) fn close_for_client_certificates(rules: &mut [HttpRouteRule], gateways: &[&Resource]) {
     let Some(gateway) = gateways.iter().find(|gateway| !gateway.spec["tls"]["frontend"].is_null()) else {
         return;
     };
@@ -256,7 +256,7 @@ pub(super) fn close_for_client_certificates(rules: &mut [Rule], gateways: &[&Res
     drop_all(rules, &format!("spec.tls.frontend of Gateway {}: {why}", gateway.key()));
 }
 
-pub(super) fn drop_all(rules: &mut [Rule], why: &str) {
+pub(super) fn drop_all(rules: &mut [HttpRouteRule], why: &str) {
     for rule in rules {
         (rule.origin, rule.dropped) = (None, Some(why.to_owned()));
     }
@@ -264,7 +264,7 @@ pub(super) fn drop_all(rules: &mut [Rule], why: &str) {
 
 fn add_rules(
     exposed: &mut Exposed,
-    rules: &[Rule],
+    rules: &[HttpRouteRule],
     hosts: &BTreeMap<Option<String>, HostListener>,
     options: &Options,
 ) {
@@ -317,7 +317,7 @@ fn add_rules(
 }
 
 fn https_request(
-    rules: &[Rule],
+    rules: &[HttpRouteRule],
     hosts: &BTreeMap<Option<String>, HostListener>,
 ) -> Option<Box<HttpsRequest>> {
     if rules.iter().any(|rule| rule.redirects_to_https) {
@@ -328,7 +328,11 @@ fn https_request(
 }
 
 /// Returns where a rule's requests go, and adds its Warnings.
-fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOutcome, Arc<OriginSettings>) {
+fn destination(
+    exposed: &mut Exposed,
+    rule: &HttpRouteRule,
+    options: &Options,
+) -> (PathOutcome, Arc<OriginSettings>) {
     if let Some(to) = &rule.origin {
         let is_https = ["https", "kubernetes.io/wss"].contains(&&*to.app_protocol.to_ascii_lowercase());
         let (url, mut origin) = exposed.connect(to, is_https, options);

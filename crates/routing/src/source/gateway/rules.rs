@@ -114,7 +114,7 @@ pub(super) struct RulePath {
 
 /// One rule of a route.
 #[derive(Default)]
-pub(super) struct Rule {
+pub(super) struct HttpRouteRule {
     pub(super) paths: Vec<RulePath>,
     /// `None` if the rule answers 500.
     pub(super) origin: Option<Origin>,
@@ -135,7 +135,7 @@ pub(super) struct Rule {
 }
 
 /// Translates all rules. Fails if the route or one of its Services cannot be parsed.
-pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rule>, String> {
+pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<HttpRouteRule>, String> {
     let Spec { rules: mut specs, .. } = parse::spec(route)?;
     if specs.is_empty() {
         specs.push(RuleSpec::default());
@@ -151,14 +151,18 @@ pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rul
             let why = format!(
                 "{at}.filters: cloudflared cannot redirect to HTTPS, so the rule has no effect; remove the rule, or the HTTPRoute if it has no other, and turn on Always Use HTTPS for the zone"
             );
-            rules.push(Rule { dropped: Some(why), redirects_to_https: true, ..Rule::default() });
+            rules.push(HttpRouteRule {
+                dropped: Some(why),
+                redirects_to_https: true,
+                ..HttpRouteRule::default()
+            });
             continue;
         }
         // One match is enough for a request, so those that need only a path are served as a rule of their own.
         let (plain, others): (Vec<_>, Vec<_>) =
             spec.matches.iter().enumerate().partition(|(_, entry)| entry.beyond_path().is_none());
         for matches in [plain, others].iter().filter(|matches| !matches.is_empty()) {
-            let mut rule = Rule::default();
+            let mut rule = HttpRouteRule::default();
             rule.read_matches(&at, &spec, matches, inputs.around.compiles);
             rule.read_filters(&at, &spec, matches);
             rule.read_backends(&at, &spec, route, inputs)?;
@@ -183,7 +187,7 @@ pub(super) fn redirects_to_https(filters: &[Value]) -> bool {
         && to["port"].as_i64().is_none_or(|port| port == 443)
 }
 
-impl Rule {
+impl HttpRouteRule {
     fn drop_for(&mut self, field: String, what: &str) {
         self.dropped.get_or_insert_with(|| not_served(&field, what, "rule"));
     }

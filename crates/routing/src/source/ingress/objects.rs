@@ -12,13 +12,13 @@ use crate::types::{BackendPort, Role, Watched};
 pub(super) struct Spec {
     pub(super) ingress_class_name: Option<String>,
     pub(super) default_backend: Option<Backend>,
-    pub(super) rules: Vec<Rule>,
+    pub(super) rules: Vec<IngressRule>,
     pub(super) tls: Vec<serde_json::Value>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Rule {
+pub(super) struct IngressRule {
     pub(super) host: String,
     pub(super) http: Option<Http>,
 }

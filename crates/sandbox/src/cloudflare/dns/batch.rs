@@ -11,7 +11,7 @@ use super::super::call::Call;
 use super::super::envelope::{ApiErrors, Reply};
 use super::super::switches::BatchErrorDetail;
 use super::error::DnsRefusal;
-use super::record::Record;
+use super::record::DnsRecord;
 use super::shadow::Shadow;
 use super::transaction::Desk;
 use crate::cloudflare::state::World;
@@ -53,7 +53,7 @@ fn all(
     desk: &mut Desk<'_>,
     arrays: [&[Value]; 4],
     culprit: BatchErrorDetail,
-) -> Result<[Vec<Arc<Record>>; 4], ApiErrors> {
+) -> Result<[Vec<Arc<DnsRecord>>; 4], ApiErrors> {
     let mut done = [const { Vec::new() }; 4];
     for ((records, array), operations) in done.iter_mut().zip(ARRAYS).zip(arrays) {
         for (position, operation) in operations.iter().enumerate() {
@@ -82,7 +82,7 @@ fn arrays_of(body: &Map<String, Value>) -> Result<[&[Value]; 4], DnsRefusal> {
     Ok(arrays)
 }
 
-fn one(desk: &mut Desk<'_>, array: &str, operation: &Value) -> Result<Arc<Record>, DnsRefusal> {
+fn one(desk: &mut Desk<'_>, array: &str, operation: &Value) -> Result<Arc<DnsRecord>, DnsRefusal> {
     if array == "posts" {
         return desk.create(operation);
     }

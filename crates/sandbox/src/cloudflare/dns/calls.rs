@@ -11,7 +11,7 @@ use super::super::gateway::Gateway;
 use super::super::plan::Plan;
 use super::super::zone::is_younger;
 use super::error::DnsRefusal;
-use super::record::Record;
+use super::record::DnsRecord;
 use super::shadow::Shadow;
 use crate::cloudflare::state::World;
 
@@ -39,7 +39,7 @@ pub(in crate::cloudflare) fn get(world: &mut World, now: Timestamp, call: &Call)
 }
 
 /// The record as it stands now, with the metadata that the query asks for.
-fn shown(world: &World, now: Timestamp, call: &Call, record: &Record) -> Result<Reply, ApiErrors> {
+fn shown(world: &World, now: Timestamp, call: &Call, record: &DnsRecord) -> Result<Reply, ApiErrors> {
     let zone = world.zone_of(now, call)?;
     let shadow = Shadow::of(&call.query, &zone.records, &zone.name, 1);
     Ok(Reply::json(shadow.show(record).into_owned()))

@@ -12,7 +12,7 @@ use super::data::whole;
 use super::error::DnsRefusal;
 use super::kind::RecordType;
 use super::name;
-use super::record::{Fields, Settings};
+use super::record::{Fields, RecordSettings};
 
 /// Cloudflare API docs: TTL 1 means automatic, and is what every proxied record reads.
 const TTL_AUTOMATIC: u64 = 1;
@@ -134,14 +134,14 @@ fn settings(
     base: Option<&Fields>,
     kind: RecordType,
     proxied: bool,
-) -> Result<Settings, DnsRefusal> {
+) -> Result<RecordSettings, DnsRefusal> {
     let may_restrict = proxied && kind.can_be_proxied();
     let may_flatten = kind == RecordType::Cname && !proxied;
     let reported = |flattens| (kind == RecordType::Cname).then_some(flattens);
     let object = match (body.get("settings"), base) {
         (None, Some(base)) => {
             let kept = base.settings;
-            return Ok(Settings {
+            return Ok(RecordSettings {
                 ipv4_only: kept.ipv4_only && may_restrict,
                 ipv6_only: kept.ipv6_only && may_restrict,
                 flatten_cname: reported(kept.flatten_cname == Some(true) && may_flatten),
@@ -151,7 +151,7 @@ fn settings(
         (Some(value), _) => value.as_object().ok_or_else(|| DnsRefusal::field("settings"))?,
     };
     let flattens = flag(object, "flatten_cname", false)?;
-    let settings = Settings {
+    let settings = RecordSettings {
         ipv4_only: flag(object, "ipv4_only", false)?,
         ipv6_only: flag(object, "ipv6_only", false)?,
         flatten_cname: reported(flattens),

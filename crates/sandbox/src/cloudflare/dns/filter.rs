@@ -6,7 +6,7 @@
 use super::super::query::Query;
 use super::error::DnsRefusal;
 use super::kind::RecordType;
-use super::record::Record;
+use super::record::DnsRecord;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Field {
@@ -79,7 +79,7 @@ impl Filter {
         self.conditions.iter().find(by_name).map(|condition| condition.wanted.clone())
     }
 
-    pub(super) fn keeps(&self, record: &Record) -> bool {
+    pub(super) fn keeps(&self, record: &DnsRecord) -> bool {
         let tags = |condition: &&Condition| condition.field == Field::Tag;
         let mut tag_verdicts = self.conditions.iter().filter(tags).map(|tag| tag.holds(record)).peekable();
         let tag_verdict = match (tag_verdicts.peek().is_some(), self.any_tag) {
@@ -130,7 +130,7 @@ fn condition(key: &str, value: &str) -> Option<Condition> {
 }
 
 impl Condition {
-    fn holds(&self, record: &Record) -> bool {
+    fn holds(&self, record: &DnsRecord) -> bool {
         let fields = &record.fields;
         match self.field {
             // Stored names are in lower case.
@@ -146,7 +146,7 @@ impl Condition {
     }
 
     /// TXT content is found in quotes and without them.
-    fn fits_other_form(&self, record: &Record) -> bool {
+    fn fits_other_form(&self, record: &DnsRecord) -> bool {
         if record.fields.kind != RecordType::Txt {
             return false;
         }
@@ -186,7 +186,7 @@ impl Condition {
 }
 
 /// Cloudflare API docs: `search` looks at all fields.
-fn mentions(record: &Record, text: &str) -> bool {
+fn mentions(record: &DnsRecord, text: &str) -> bool {
     let fields = &record.fields;
     let comment = fields.comment.as_deref().unwrap_or("");
     [fields.name.as_str(), fields.content.as_str(), fields.kind.name(), comment]

@@ -13,7 +13,7 @@ use super::super::query::{Page, Query, RECORD_LIST};
 use super::super::zone::is_younger;
 use super::error::DnsRefusal;
 use super::filter::Filter;
-use super::record::Record;
+use super::record::DnsRecord;
 use super::shadow::{Shadow, ShadowFilter};
 use crate::cloudflare::state::World;
 
@@ -51,7 +51,7 @@ impl Order {
         Ok(Self { by, descending })
     }
 
-    fn compare(self, a: &Record, b: &Record) -> Ordering {
+    fn compare(self, a: &DnsRecord, b: &DnsRecord) -> Ordering {
         let (x, y) = (&a.fields, &b.fields);
         let first = match self.by {
             OrderBy::Type => x.kind.cmp(&y.kind),
@@ -83,12 +83,12 @@ pub(in crate::cloudflare) fn list(
     let delegations = ShadowFilter::of(&call.query, &zone.name)?;
     let order = Order::of(&call.query)?;
     let lag = world.switches.lag.list_after_create;
-    let keeps = |record: &&Arc<Record>| {
+    let keeps = |record: &&Arc<DnsRecord>| {
         filter.keeps(record)
             && delegations.keeps(record, &zone.name)
             && !is_younger(record.created_on, now, lag, &call.actor)
     };
-    let mut rows: Vec<&Arc<Record>> = match filter.exact_name() {
+    let mut rows: Vec<&Arc<DnsRecord>> = match filter.exact_name() {
         // Look-ups by name are what operators do most; they need not read the whole zone.
         Some(name) => zone.records.named(&name).filter(keeps).collect(),
         None => zone.records.iter().filter(keeps).collect(),

@@ -13,7 +13,7 @@ use crate::cloudflare::state::stamp;
 
 /// `settings` (cloudflare API docs: proxied A, AAAA and CNAME; `flatten_cname` on unproxied CNAME).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub(in crate::cloudflare) struct Settings {
+pub(in crate::cloudflare) struct RecordSettings {
     #[serde(skip_serializing_if = "is_false")]
     pub(super) ipv4_only: bool,
     #[serde(skip_serializing_if = "is_false")]
@@ -40,7 +40,7 @@ pub(in crate::cloudflare) struct Fields {
     pub(super) proxiable: bool,
     pub(super) comment: Option<String>,
     pub(super) tags: Vec<String>,
-    pub(super) settings: Settings,
+    pub(super) settings: RecordSettings,
     /// Email Routing has locked the record.
     pub(super) routes_mail: bool,
     pub(super) private_routing: bool,
@@ -50,7 +50,7 @@ pub(in crate::cloudflare) struct Fields {
 
 /// A record.
 #[derive(Clone, Debug)]
-pub(in crate::cloudflare) struct Record {
+pub(in crate::cloudflare) struct DnsRecord {
     pub(in crate::cloudflare) id: String,
     pub(super) fields: Fields,
     pub(super) created_on: Timestamp,
@@ -70,7 +70,7 @@ struct Shown<'a> {
     proxiable: bool,
     proxied: bool,
     ttl: u64,
-    settings: &'a Settings,
+    settings: &'a RecordSettings,
     meta: Value,
     comment: Option<&'a str>,
     tags: &'a [String],
@@ -88,7 +88,7 @@ struct Shown<'a> {
     private_routing: bool,
 }
 
-impl Record {
+impl DnsRecord {
     /// A new record, or the new version of `before`.
     pub(super) fn new(id: String, fields: Fields, before: Option<&Self>, now: Timestamp) -> Self {
         let old = before.map(|record| &record.fields);

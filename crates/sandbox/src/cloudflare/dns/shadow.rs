@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::super::query::Query;
 use super::error::DnsRefusal;
 use super::kind::RecordType;
-use super::record::Record;
+use super::record::DnsRecord;
 use super::store::Records;
 
 /// Cloudflare DNS docs: a page or batch with more records comes without the metadata.
@@ -44,7 +44,7 @@ impl<'a> Shadow<'a> {
     }
 
     /// The record as the answer shows it.
-    pub(super) fn show<'r>(&self, record: &'r Record) -> Cow<'r, str> {
+    pub(super) fn show<'r>(&self, record: &'r DnsRecord) -> Cow<'r, str> {
         if !self.is_included {
             return Cow::Borrowed(&record.answer);
         }
@@ -53,15 +53,15 @@ impl<'a> Shadow<'a> {
         Cow::Owned(record.answer.replacen(r#","meta":{},"#, &format!(r#","meta":{meta},"#), 1))
     }
 
-    fn meta(&self, record: &Record) -> Meta<'a> {
+    fn meta(&self, record: &DnsRecord) -> Meta<'a> {
         let fields = &record.fields;
-        let shadowing: Vec<&'a Record> = ancestors(&fields.name, self.zone)
+        let shadowing: Vec<&'a DnsRecord> = ancestors(&fields.name, self.zone)
             .filter(|name| *name != fields.name || !stays_at_delegation(fields.kind))
             .flat_map(|name| self.records.of_type(name, RecordType::Ns))
             .map(AsRef::as_ref)
             .collect();
         let is_address = matches!(fields.kind, RecordType::A | RecordType::Aaaa);
-        let supports = |ns: &&&Record| is_address && ns.fields.content.eq_ignore_ascii_case(&fields.name);
+        let supports = |ns: &&&DnsRecord| is_address && ns.fields.content.eq_ignore_ascii_case(&fields.name);
         let glue = shadowing.iter().find(supports);
         let is_dead = glue.is_some_and(|glue| {
             shadowing.iter().any(|other| other.fields.name.len() < glue.fields.name.len())
@@ -124,7 +124,7 @@ impl ShadowFilter {
         Ok(filter)
     }
 
-    pub(super) fn keeps(&self, record: &Record, zone: &str) -> bool {
+    pub(super) fn keeps(&self, record: &DnsRecord, zone: &str) -> bool {
         let fields = &record.fields;
         let below = |name: &String| is_below(&fields.name, fields.kind, name);
         let above = |name: &String| {

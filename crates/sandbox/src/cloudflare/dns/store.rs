@@ -8,12 +8,12 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::kind::RecordType;
-use super::record::Record;
+use super::record::DnsRecord;
 
 /// The records of a zone.
 #[derive(Debug, Default)]
 pub(in crate::cloudflare) struct Records {
-    by_id: BTreeMap<String, Arc<Record>>,
+    by_id: BTreeMap<String, Arc<DnsRecord>>,
     by_name: BTreeMap<String, BTreeMap<RecordType, BTreeSet<String>>>,
 }
 
@@ -22,17 +22,17 @@ impl Records {
         self.by_id.len()
     }
 
-    pub(super) fn get(&self, id: &str) -> Option<&Arc<Record>> {
+    pub(super) fn get(&self, id: &str) -> Option<&Arc<DnsRecord>> {
         self.by_id.get(id)
     }
 
-    pub(in crate::cloudflare) fn iter(&self) -> impl Iterator<Item = &Arc<Record>> {
+    pub(in crate::cloudflare) fn iter(&self) -> impl Iterator<Item = &Arc<DnsRecord>> {
         self.by_id.values()
     }
 
     /// All records as the API answers them, by name, type, content and id.
     pub(in crate::cloudflare) fn sorted_values(&self) -> Vec<Value> {
-        let mut records: Vec<&Arc<Record>> = self.by_id.values().collect();
+        let mut records: Vec<&Arc<DnsRecord>> = self.by_id.values().collect();
         records.sort_by_key(|record| {
             let fields = &record.fields;
             (&fields.name, fields.kind, &fields.content, &record.id)
@@ -41,7 +41,7 @@ impl Records {
     }
 
     /// All records with this name.
-    pub(super) fn named(&self, name: &str) -> impl Iterator<Item = &Arc<Record>> {
+    pub(super) fn named(&self, name: &str) -> impl Iterator<Item = &Arc<DnsRecord>> {
         self.by_name
             .get(name)
             .into_iter()
@@ -51,7 +51,7 @@ impl Records {
     }
 
     /// All records with this name and type.
-    pub(super) fn of_type(&self, name: &str, kind: RecordType) -> impl Iterator<Item = &Arc<Record>> {
+    pub(super) fn of_type(&self, name: &str, kind: RecordType) -> impl Iterator<Item = &Arc<DnsRecord>> {
         self.by_name
             .get(name)
             .and_then(|types| types.get(&kind))
@@ -61,7 +61,7 @@ impl Records {
     }
 
     /// The record of the custom domain with this name.
-    pub(super) fn of_domain(&self, name: &str) -> Option<&Arc<Record>> {
+    pub(super) fn of_domain(&self, name: &str) -> Option<&Arc<DnsRecord>> {
         self.of_type(name, RecordType::Aaaa)
             .chain(self.of_type(name, RecordType::Cname))
             .find(|record| record.fields.domain.is_some())
@@ -89,7 +89,7 @@ impl Records {
     }
 
     /// Stores a record and gives back what stood under its id.
-    pub(super) fn put(&mut self, record: Arc<Record>) -> Option<Arc<Record>> {
+    pub(super) fn put(&mut self, record: Arc<DnsRecord>) -> Option<Arc<DnsRecord>> {
         let before = self.remove(&record.id);
         self.by_name
             .entry(record.fields.name.clone())
@@ -101,7 +101,7 @@ impl Records {
         before
     }
 
-    pub(super) fn remove(&mut self, id: &str) -> Option<Arc<Record>> {
+    pub(super) fn remove(&mut self, id: &str) -> Option<Arc<DnsRecord>> {
         let record = self.by_id.remove(id)?;
         if let Some(types) = self.by_name.get_mut(&record.fields.name) {
             if let Some(ids) = types.get_mut(&record.fields.kind) {

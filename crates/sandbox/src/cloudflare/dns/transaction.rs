@@ -14,15 +14,15 @@ use super::super::switches::Switches;
 use super::super::zone::Zone;
 use super::error::DnsRefusal;
 use super::fields::{self, Setting};
-use super::record::{Fields, Record};
+use super::record::{DnsRecord, Fields};
 use super::rules;
 use crate::cloudflare::state::{Ids, ObjectKind, Recorded, World};
 
 /// What an operation changed, to take it back or to note it.
 struct Step {
     id: String,
-    before: Option<Arc<Record>>,
-    after: Option<Arc<Record>>,
+    before: Option<Arc<DnsRecord>>,
+    after: Option<Arc<DnsRecord>>,
 }
 
 /// An open transaction on one zone.
@@ -36,7 +36,7 @@ pub(in crate::cloudflare) struct Desk<'a> {
 }
 
 impl Desk<'_> {
-    pub(in crate::cloudflare) fn create(&mut self, body: &Value) -> Result<Arc<Record>, DnsRefusal> {
+    pub(in crate::cloudflare) fn create(&mut self, body: &Value) -> Result<Arc<DnsRecord>, DnsRefusal> {
         self.insert(fields::of_body(body, None, None, self.setting())?)
     }
 
@@ -45,7 +45,7 @@ impl Desk<'_> {
         &mut self,
         name: &str,
         id: &str,
-    ) -> Result<Arc<Record>, DnsRefusal> {
+    ) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let body = json!({ "type": "AAAA", "name": name, "content": "100::", "proxied": true });
         self.insert(Fields { domain: Some(id.into()), ..fields::of_body(&body, None, None, self.setting())? })
     }
@@ -55,7 +55,7 @@ impl Desk<'_> {
         &mut self,
         name: &str,
         bucket: &str,
-    ) -> Result<Arc<Record>, DnsRefusal> {
+    ) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let body = json!({ "type": "CNAME", "name": name, "content": "public.r2.dev", "proxied": true });
         self.insert(Fields {
             domain: Some(bucket.into()),
@@ -63,12 +63,15 @@ impl Desk<'_> {
         })
     }
 
-    pub(in crate::cloudflare) fn remove_for_domain(&mut self, name: &str) -> Result<Arc<Record>, DnsRefusal> {
+    pub(in crate::cloudflare) fn remove_for_domain(
+        &mut self,
+        name: &str,
+    ) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let record = self.zone.records.of_domain(name).cloned().ok_or(DnsRefusal::NoRecord)?;
         self.discard(&record.id)
     }
 
-    fn editable(&self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
+    fn editable(&self, id: &str) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let record = self.zone.records.get(id).ok_or(DnsRefusal::NoRecord)?;
         if record.fields.routes_mail {
             return Err(DnsRefusal::MailRecord);
@@ -76,27 +79,31 @@ impl Desk<'_> {
         if record.fields.domain.is_some() { Err(DnsRefusal::ReadOnly) } else { Ok(record.clone()) }
     }
 
-    pub(super) fn insert(&mut self, fields: Fields) -> Result<Arc<Record>, DnsRefusal> {
+    pub(super) fn insert(&mut self, fields: Fields) -> Result<Arc<DnsRecord>, DnsRefusal> {
         rules::check(&self.zone.records, &fields, None, &self.zone.name, self.switches)?;
         if self.zone.records.len() >= self.switches.record_quota(self.zone.plan) {
             return Err(DnsRefusal::Quota);
         }
-        let record = Arc::new(Record::new(self.ids.next(), fields, None, self.now));
+        let record = Arc::new(DnsRecord::new(self.ids.next(), fields, None, self.now));
         self.store(&record);
         Ok(record)
     }
 
     /// PUT: what the body leaves out goes back to its default.
-    pub(super) fn overwrite(&mut self, id: &str, body: &Value) -> Result<Arc<Record>, DnsRefusal> {
+    pub(super) fn overwrite(&mut self, id: &str, body: &Value) -> Result<Arc<DnsRecord>, DnsRefusal> {
         self.change(id, body, false)
     }
 
     /// PATCH: what the body leaves out stays.
-    pub(in crate::cloudflare) fn merge(&mut self, id: &str, body: &Value) -> Result<Arc<Record>, DnsRefusal> {
+    pub(in crate::cloudflare) fn merge(
+        &mut self,
+        id: &str,
+        body: &Value,
+    ) -> Result<Arc<DnsRecord>, DnsRefusal> {
         self.change(id, body, true)
     }
 
-    fn change(&mut self, id: &str, body: &Value, merge: bool) -> Result<Arc<Record>, DnsRefusal> {
+    fn change(&mut self, id: &str, body: &Value, merge: bool) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let before = self.editable(id)?;
         let base = merge.then_some(&before.fields);
         let fields = fields::of_body(body, Some(before.fields.kind), base, self.setting())?;
@@ -104,12 +111,12 @@ impl Desk<'_> {
             return Err(DnsRefusal::OriginEdited);
         }
         rules::check(&self.zone.records, &fields, Some(id), &self.zone.name, self.switches)?;
-        let record = Arc::new(Record::new(id.to_owned(), fields, Some(&before), self.now));
+        let record = Arc::new(DnsRecord::new(id.to_owned(), fields, Some(&before), self.now));
         self.store(&record);
         Ok(record)
     }
 
-    pub(in crate::cloudflare) fn remove(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
+    pub(in crate::cloudflare) fn remove(&mut self, id: &str) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let record = self.editable(id)?;
         if self.is_fallback_origin(&record) {
             return Err(DnsRefusal::OriginDeleted);
@@ -118,14 +125,14 @@ impl Desk<'_> {
     }
 
     /// Whether the zone's fallback origin would have no proxied record without this one.
-    fn is_fallback_origin(&self, record: &Record) -> bool {
+    fn is_fallback_origin(&self, record: &DnsRecord) -> bool {
         let name = record.fields.name.as_str();
         self.fallback_origin == Some(name)
             && record.fields.proxied
             && self.zone.records.named(name).filter(|named| named.fields.proxied).count() == 1
     }
 
-    pub(super) fn discard(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
+    pub(super) fn discard(&mut self, id: &str) -> Result<Arc<DnsRecord>, DnsRefusal> {
         let record = self.zone.records.remove(id).ok_or(DnsRefusal::NoRecord)?;
         self.steps.push(Step { id: id.to_owned(), before: Some(record.clone()), after: None });
         Ok(record)
@@ -135,7 +142,7 @@ impl Desk<'_> {
         Setting { zone: &self.zone.name, plan: self.zone.plan, switches: self.switches }
     }
 
-    fn store(&mut self, record: &Arc<Record>) {
+    fn store(&mut self, record: &Arc<DnsRecord>) {
         let before = self.zone.records.put(record.clone());
         self.steps.push(Step { id: record.id.clone(), before, after: Some(record.clone()) });
     }
@@ -153,7 +160,7 @@ impl Desk<'_> {
 /// How a change ends that is only tried.
 enum Judged {
     Refused(DnsRefusal),
-    Stands(Arc<Record>),
+    Stands(Arc<DnsRecord>),
 }
 
 impl From<DnsRefusal> for Judged {
@@ -205,7 +212,7 @@ impl World {
         };
         match work(&mut desk) {
             Ok(done) => {
-                let answer = |record: Option<Arc<Record>>| record.map(|record| record.answer.clone());
+                let answer = |record: Option<Arc<DnsRecord>>| record.map(|record| record.answer.clone());
                 for Step { id, before, after } in desk.steps {
                     self.history.push(Recorded {
                         at: now,

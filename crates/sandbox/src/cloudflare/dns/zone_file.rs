@@ -7,12 +7,11 @@ use serde_json::{Value, json};
 
 use super::super::call::Call;
 use super::super::envelope::{ApiErrors, Extra, Reply};
-use super::super::multipart;
-use super::super::rate_limit;
 use super::super::service::too_many;
+use super::super::{multipart, rate_limit};
 use super::error::DnsRefusal;
 use super::kind::RecordType;
-use super::record::Record;
+use super::record::DnsRecord;
 use super::txt;
 use super::zone_file_text::{Entry, absolute, entries};
 use crate::cloudflare::state::{World, stamp};
@@ -40,10 +39,11 @@ pub(in crate::cloudflare) fn export(
 ) -> Result<Reply, ApiErrors> {
     limited(world, now, call)?;
     let zone = world.zone_of(now, call)?;
-    let mut records: Vec<&Record> = zone.records.iter().map(AsRef::as_ref).collect();
+    let mut records: Vec<&DnsRecord> = zone.records.iter().map(AsRef::as_ref).collect();
     records.sort_by(|a, b| {
-        let key =
-            |record: &Record| (record.fields.kind, record.fields.name.clone(), record.fields.content.clone());
+        let key = |record: &DnsRecord| {
+            (record.fields.kind, record.fields.name.clone(), record.fields.content.clone())
+        };
         key(a).cmp(&key(b))
     });
     let mut text = format!(";;\n;; Domain:     {}.\n;; Exported:   {}\n;;\n", zone.name, stamp(now));
@@ -61,7 +61,7 @@ pub(in crate::cloudflare) fn export(
     Ok(Reply::Text(text))
 }
 
-fn line_of(record: &Record) -> String {
+fn line_of(record: &DnsRecord) -> String {
     let fields = &record.fields;
     let mut content = match fields.priority {
         Some(priority) => format!("{priority} {}", fields.content),

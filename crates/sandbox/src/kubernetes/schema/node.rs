@@ -13,7 +13,7 @@ use super::format;
 use super::path::Path;
 use super::pattern::Pattern;
 use super::rule::escaping::escape;
-use super::rule::{Rule, RuleSource};
+use super::rule::{CelRule, RuleSource};
 
 /// What a value must satisfy, and what the server does with it.
 #[derive(Debug, Default)]
@@ -38,7 +38,7 @@ pub(super) struct Node {
     pub(super) choices: Choices,
     /// The rules as written, until they are compiled against the finished node.
     pub(super) rule_sources: Vec<RuleSource>,
-    pub(super) rules: Vec<Rule>,
+    pub(super) rules: Vec<CelRule>,
     /// Whether this node or one below has rules: the others need no walk.
     pub(super) has_rules: bool,
 }

@@ -38,11 +38,11 @@ pub(super) enum Unresolved {
 struct Response {
     status: u16,
     #[serde(default)]
-    answer: Vec<Record>,
+    answer: Vec<AnswerRecord>,
 }
 
 #[derive(Deserialize)]
-struct Record {
+struct AnswerRecord {
     data: String,
 }
 

@@ -181,7 +181,8 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         connector: None,
     });
     ingress.flags = ingress.flags.or_else(|| is_asked_for.then(unsaid));
-    let settings = model::Settings { rename_grace: std::time::Duration::ZERO, ..(*config.settings).clone() };
+    let settings =
+        model::ResourceSettings { rename_grace: std::time::Duration::ZERO, ..(*config.settings).clone() };
     Config { routing: Some(ingress), settings: settings.into(), ..config }
 }
 

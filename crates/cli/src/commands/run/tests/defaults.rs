@@ -6,7 +6,7 @@ use std::path::Path;
 use clap::{CommandFactory, Parser};
 use harness::scenario::Script;
 use harness::world::Flags;
-use model::Settings;
+use model::ResourceSettings;
 
 use crate::cluster::installation::OperatorSettings;
 use crate::command_line::{Cli, Command};
@@ -68,7 +68,7 @@ fn the_demo_and_the_scenario_option_have_the_defaults_of_the_program() {
     for (flags, drift) in [(&scenario.operator, scenario.drift), (&demo.operator, demo.drift_interval)] {
         let Flags { settings, rate_limit, host_check_interval, .. } = flags;
         // The sandbox keeps its Events.
-        assert_eq!(Settings { events_expire: true, ..settings.clone() }, *program.settings);
+        assert_eq!(ResourceSettings { events_expire: true, ..settings.clone() }, *program.settings);
         assert_eq!(
             (drift, *host_check_interval),
             (program.drift_check_interval, program.host_check_interval)

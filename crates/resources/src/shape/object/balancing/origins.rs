@@ -13,7 +13,7 @@ use model::placeholder::is_placeholder_id;
 use model::{Member, host_claims};
 use serde_json::Value;
 
-use super::rules::{Rule, for_host, lacks_login, missing_path};
+use super::rules::{OriginRule, for_host, lacks_login, missing_path};
 use crate::shape::object::reads::Reads;
 
 /// Lists the load balancers that use a pool.
@@ -85,9 +85,9 @@ enum Unproxied {
 struct JoinedHost {
     name: String,
     /// The rules that its visitors can reach through each origin.
-    rules: BTreeMap<TunnelOrigin, Vec<Rule>>,
+    rules: BTreeMap<TunnelOrigin, Vec<OriginRule>>,
     /// The rules that this cluster's routes ask for, for each of their tunnels.
-    own_rules: Vec<Vec<Rule>>,
+    own_rules: Vec<Vec<OriginRule>>,
     /// The account's Access applications, if an origin replaces the `Host` header.
     applications: Vec<Value>,
 }

@@ -4,7 +4,7 @@ use kinds::cloudflared::LiveRule;
 use serde_json::Value;
 
 /// What matters about a tunnel's rule.
-pub(super) struct Rule {
+pub(super) struct OriginRule {
     /// Its hostname and its path expression, which is empty if it matches every path.
     matcher: (String, String),
     /// Whether it does more than answer with an error.
@@ -15,11 +15,11 @@ pub(super) struct Rule {
 }
 
 /// Returns the rules that a request for the host can reach, in order.
-pub(super) fn for_host(all: &[Value], host: &str) -> Vec<Rule> {
+pub(super) fn for_host(all: &[Value], host: &str) -> Vec<OriginRule> {
     let mut rules = Vec::new();
     for rule in all.iter().map(LiveRule::read).filter(|rule| rule.covers_host(host)) {
         let path = rule.path.filter(|path| !matches!(*path, "/" | "^/")).unwrap_or_default();
-        rules.push(Rule {
+        rules.push(OriginRule {
             matcher: (rule.host.unwrap_or_default().to_owned(), path.to_owned()),
             serves: rule.status().is_none_or(|status| status.starts_with(['2', '3'])),
             has_check: rule.has_check(),
@@ -33,7 +33,7 @@ pub(super) fn for_host(all: &[Value], host: &str) -> Vec<Rule> {
 }
 
 /// Returns a path that `others` serve and `rules` do not. With only the probe's path, a tunnel would look healthy.
-pub(super) fn missing_path<'r>(rules: &[Rule], others: &'r [Rule]) -> Option<&'r str> {
+pub(super) fn missing_path<'r>(rules: &[OriginRule], others: &'r [OriginRule]) -> Option<&'r str> {
     let is_served = |path: &str| {
         let first = rules.iter().find(|rule| rule.matcher.1 == path || rule.matcher.1.is_empty());
         first.is_some_and(|rule| rule.serves)
@@ -44,13 +44,15 @@ pub(super) fn missing_path<'r>(rules: &[Rule], others: &'r [Rule]) -> Option<&'r
 
 /// Whether `rules` may forward a request that `others` check. Regular expressions cannot be compared, so each open rule needs
 /// an open counterpart, and must come after every check that precedes that one.
-pub(super) fn lacks_login(rules: &[Rule], others: &[Rule]) -> bool {
-    let is_safe = |(at, open): (usize, &Rule)| {
-        let covers =
-            |other: &Rule| other.is_open && (other.matcher == open.matcher || other.matcher.1.is_empty());
+pub(super) fn lacks_login(rules: &[OriginRule], others: &[OriginRule]) -> bool {
+    let is_safe = |(at, open): (usize, &OriginRule)| {
+        let covers = |other: &OriginRule| {
+            other.is_open && (other.matcher == open.matcher || other.matcher.1.is_empty())
+        };
         let Some(counterpart) = others.iter().position(covers) else { return false };
-        let precedes =
-            |check: &Rule| rules[..at].iter().any(|rule| rule.matcher == check.matcher && !rule.is_open);
+        let precedes = |check: &OriginRule| {
+            rules[..at].iter().any(|rule| rule.matcher == check.matcher && !rule.is_open)
+        };
         others[..counterpart].iter().filter(|other| other.has_check).all(precedes)
     };
     others.iter().any(|other| other.has_check)
@@ -64,7 +66,7 @@ mod tests {
     use super::*;
 
     /// Each word is a path, which has the Access check if it ends with `!`.
-    fn rules(words: &str) -> Vec<Rule> {
+    fn rules(words: &str) -> Vec<OriginRule> {
         let rule = |word: &str| {
             let access = json!({ "access": { "required": word.ends_with('!') } });
             json!({ "hostname": "a.example.com", "path": word.trim_end_matches('!'), "service": "http://a", "originRequest": access })

@@ -14,7 +14,7 @@ use model::finding::Scope;
 use model::path::{Matching, Path, matches_all};
 
 pub(super) use self::published::expose_published;
-use super::objects::{Backend, PathEntry, Rule, ServiceBackend, Spec};
+use super::objects::{Backend, IngressRule, PathEntry, ServiceBackend, Spec};
 use super::paths::{self, PathError, PathNote, Syntax};
 use super::{SOURCE, status};
 use crate::source::annotations::{self, matches_anywhere};
@@ -108,7 +108,7 @@ impl<'a> ExposureBuilder<'a> {
         };
     }
 
-    fn rule(&mut self, rule: &Rule) {
+    fn rule(&mut self, rule: &IngressRule) {
         let (written, host) = (&rule.host, host::read(&rule.host));
         if host.is_none() && !rule.host.is_empty() {
             let why = "the host must be a DNS name, optionally prefixed with \"*.\"";
@@ -122,7 +122,8 @@ impl<'a> ExposureBuilder<'a> {
         }
         let paths = rule.http.as_ref().map(|http| http.paths.as_slice());
         if paths.is_none_or(<[_]>::is_empty) && self.spec.default_backend.is_none() {
-            let has_paths = |other: &Rule| other.http.as_ref().is_some_and(|http| !http.paths.is_empty());
+            let has_paths =
+                |other: &IngressRule| other.http.as_ref().is_some_and(|http| !http.paths.is_empty());
             if !self.spec.rules.iter().any(|other| other.host == rule.host && has_paths(other)) {
                 let text = "has no paths and is skipped; add http.paths or spec.defaultBackend";
                 self.exposed.notice_about(

@@ -9,7 +9,7 @@ use model::dns::host;
 use model::finding::Scope;
 
 use super::super::controller::{Controller, ControllerPath, PathAnnotations};
-use super::super::objects::{Backend, PathEntry, Rule};
+use super::super::objects::{Backend, IngressRule, PathEntry};
 use super::super::published::PublishedClass;
 use super::super::status;
 use super::{ExposureBuilder, service_of, with_spec};
@@ -96,7 +96,7 @@ pub(crate) fn expose_published(
 }
 
 impl ExposureBuilder<'_> {
-    fn published_rule(&mut self, rule: &Rule, through: &Through) {
+    fn published_rule(&mut self, rule: &IngressRule, through: &Through) {
         let paths = rule.http.as_ref().map_or(&[][..], |http| &http.paths);
         let why = match host::read(&rule.host) {
             None => "only a rule with a hostname is",

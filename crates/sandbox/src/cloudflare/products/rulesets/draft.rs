@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::error::{self, Problems};
 use super::phase::Phase;
-use super::store::{Rule, Ruleset};
+use super::store::{RuleVersion, Ruleset};
 use super::validator::{Target, Validator};
 use super::{RULE, RULESET, position};
 use crate::cloudflare::envelope::{ApiErrors, NO_CODE};
@@ -31,7 +31,7 @@ pub(super) const REPLACE: Shape =
     Object(&[optional("name", NonEmptyText), optional("description", Text), optional("rules", RULES)]);
 
 /// A rule before and after a write that creates, changes, moves or deletes it.
-type RuleChange = (Option<Arc<Rule>>, Option<Arc<Rule>>);
+type RuleChange = (Option<Arc<RuleVersion>>, Option<Arc<RuleVersion>>);
 
 /// A write that is being validated.
 pub(super) struct Draft<'a> {
@@ -151,7 +151,7 @@ impl<'a> Draft<'a> {
         Ok(self.write)
     }
 
-    fn take_rule(&mut self, id: &str) -> Outcome<(usize, Arc<Rule>)> {
+    fn take_rule(&mut self, id: &str) -> Outcome<(usize, Arc<RuleVersion>)> {
         let index = self.write.ruleset.index_of(id).ok_or_else(|| error::no_rule(id))?;
         Ok((index, self.write.ruleset.rules.remove(index)))
     }
@@ -188,8 +188,8 @@ impl<'a> Draft<'a> {
         problems: &mut Problems,
         pointer: &str,
         body: &Value,
-        old: Option<&Arc<Rule>>,
-    ) -> Arc<Rule> {
+        old: Option<&Arc<RuleVersion>>,
+    ) -> Arc<RuleVersion> {
         let (definition, lists) = self.validate(problems, |validator| validator.definition(pointer, body));
         let (sent, ref_pointer) = (body["ref"].as_str(), format!("{pointer}/ref"));
         let (id, reference, version) = match old {
@@ -209,7 +209,7 @@ impl<'a> Draft<'a> {
         }
         let rule = match old.filter(|old| old.definition == definition) {
             Some(old) => old.clone(),
-            None => Arc::new(Rule::new(id, reference, version, definition, lists, self.context.now)),
+            None => Arc::new(RuleVersion::new(id, reference, version, definition, lists, self.context.now)),
         };
         let others = &self.write.ruleset.rules;
         if others.iter().any(|other| other.reference == rule.reference) {
@@ -243,7 +243,11 @@ impl<'a> Draft<'a> {
 }
 
 /// What a replacement did. `old_indexes` has the index in `old` of each rule in `new`.
-fn changes(old: &[Arc<Rule>], new: &[Arc<Rule>], old_indexes: &[Option<usize>]) -> Vec<RuleChange> {
+fn changes(
+    old: &[Arc<RuleVersion>],
+    new: &[Arc<RuleVersion>],
+    old_indexes: &[Option<usize>],
+) -> Vec<RuleChange> {
     let kept: Vec<usize> = old_indexes.iter().flatten().copied().collect();
     let unmoved = position::unmoved(&kept);
     let deleted = old.iter().enumerate().filter(|(index, _)| !kept.contains(index));
@@ -291,6 +295,6 @@ pub(super) fn delete_ruleset(world: &mut World, context: &Context<'_>, phase: Ph
 
 fn record_rule(world: &mut World, context: &Context<'_>, phase: Phase, (before, after): &RuleChange) {
     let Some(rule) = before.as_ref().or(after.as_ref()) else { return };
-    let view = |rule: &Option<Arc<Rule>>| rule.as_ref().map(|rule| rule.view(phase));
+    let view = |rule: &Option<Arc<RuleVersion>>| rule.as_ref().map(|rule| rule.view(phase));
     table::record(world, context, RULE, rule.id.clone(), view(before).as_ref(), view(after).as_ref());
 }

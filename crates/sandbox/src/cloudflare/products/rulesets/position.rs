@@ -5,11 +5,11 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::error::invalid;
-use super::store::Rule;
+use super::store::RuleVersion;
 use crate::cloudflare::envelope::{ApiErrors, NO_CODE};
 
 /// The index at which `position` inserts a rule among the `others`.
-pub(super) fn index(position: &Value, others: &[Arc<Rule>]) -> Result<usize, ApiErrors> {
+pub(super) fn index(position: &Value, others: &[Arc<RuleVersion>]) -> Result<usize, ApiErrors> {
     let mut members = position.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null());
     let not_one =
         || invalid(NO_CODE, "/position", position, "it must have exactly one of before, after, index");

@@ -45,7 +45,7 @@ pub(super) struct Ruleset {
     pub(super) phase: Phase,
     pub(super) version: u64,
     pub(super) updated: Timestamp,
-    pub(super) rules: Vec<Arc<Rule>>,
+    pub(super) rules: Vec<Arc<RuleVersion>>,
 }
 
 impl Ruleset {
@@ -83,7 +83,7 @@ impl Ruleset {
 }
 
 /// One version of a rule.
-pub(super) struct Rule {
+pub(super) struct RuleVersion {
     pub(super) id: String,
     pub(super) reference: String,
     pub(super) version: u64,
@@ -95,7 +95,7 @@ pub(super) struct Rule {
     text: String,
 }
 
-impl Rule {
+impl RuleVersion {
     pub(super) fn new(
         id: String,
         reference: String,

@@ -57,7 +57,7 @@ impl RuleSource {
 
 /// A rule ready to run.
 #[derive(Debug)]
-pub(super) struct Rule {
+pub(super) struct CelRule {
     expression: Expression,
     message_expression: Option<Expression>,
     /// What to say when there is no message expression, or it fails.
@@ -92,7 +92,7 @@ fn compile_node(
     let list = path.field("x-kubernetes-validations");
     let mut rules = Vec::with_capacity(sources.len());
     for (index, source) in sources.iter().enumerate() {
-        match Rule::compile(source, node, place, &list.index(index), uncorrelated) {
+        match CelRule::compile(source, node, place, &list.index(index), uncorrelated) {
             Ok(rule) => rules.push(rule),
             Err(cause) => causes.push(cause),
         }
@@ -116,7 +116,7 @@ fn compile_node(
     }
 }
 
-impl Rule {
+impl CelRule {
     fn compile(
         source: &RuleSource,
         node: &Node,
