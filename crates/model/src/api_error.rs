@@ -9,7 +9,7 @@ use kinds::Reason;
 use kinds::table::{Call, Endpoint, ErrorRule, Field, ParentRead, Permission, Permissions, Traits};
 
 use crate::act::{Part, Write};
-use crate::hold::{Hold, NEXT_TRY};
+use crate::hold::{Detail, Hold, NEXT_TRY};
 use crate::message::NEEDS_PERMISSION;
 use crate::{Credential, Member, ReadFault, limits};
 
@@ -58,26 +58,22 @@ pub fn hold_from_setting(member: &Member, fault: &ReadFault, call: Call, what: &
 pub fn hold_from_parent_read(member: &Member, fault: &ReadFault, read: ParentRead) -> Hold {
     let tried =
         FailedCall { call: Some(Call::Read), doing: read.doing, needs: Some(read.permission), advice: None };
-    Hold { token_rejected: false, ..from_fault(member, fault, &tried) }
+    from_fault(member, fault, &tried).without(Detail::TokenRejected)
 }
 
 /// Builds the hold for the failed read of the DNS records that are in the way of an object.
 pub fn hold_from_record_read(member: &Member, fault: &ReadFault, records: &kinds::Kind) -> Hold {
     let (doing, needs) = ("read the DNS records to replace", records.permissions.change);
-    Hold {
-        token_rejected: false,
-        ..from_fault(member, fault, &FailedCall { call: None, doing, needs, advice: None })
-    }
+    from_fault(member, fault, &FailedCall { call: None, doing, needs, advice: None })
+        .without(Detail::TokenRejected)
 }
 
 /// Builds the hold for the failed read of objects of another kind, on which a write depends.
 pub fn hold_from_other_read(member: &Member, fault: &ReadFault, other: &kinds::Kind) -> Hold {
     let (doing, needs) =
         (&format!("read the {} that it depends on", other.plural), Some(other.permissions.read));
-    Hold {
-        token_rejected: false,
-        ..from_fault(member, fault, &FailedCall { call: None, doing, needs, advice: None })
-    }
+    from_fault(member, fault, &FailedCall { call: None, doing, needs, advice: None })
+        .without(Detail::TokenRejected)
 }
 
 /// Builds the hold for a failed token verification, which requires no permission.
@@ -225,21 +221,31 @@ fn from_error(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> Hold
         };
         let advice = advice.map_or_else(String::new, |advice| format!("; {advice}"));
         let message = format!("cannot {}{advice}: {}", tried.doing, error.text());
-        return Hold { retry_after: rule.recheck, is_collision: true, ..Hold::new(rule.reason, message) };
+        return Hold {
+            retry_after: rule.recheck,
+            detail: Some(Detail::Collision),
+            ..Hold::new(rule.reason, message)
+        };
     }
     let class = error.class();
     let message = message(member, error, tried);
-    let hold =
-        Hold { is_rate_limited: error.blocked_until.is_some(), ..Hold::new(Reason::TerminalError, message) };
+    let hold = Hold {
+        detail: error.blocked_until.is_some().then_some(Detail::RateLimited),
+        ..Hold::new(Reason::TerminalError, message)
+    };
     match class {
         _ if is_transient(member, error) => Hold { reason: Reason::APIError, ..hold },
-        Class::Unauthorized | Class::Forbidden => {
-            Hold { retry_after: Some(limits::REJECTED_TOKEN_RECHECK), token_rejected: true, ..hold }
-        }
+        Class::Unauthorized | Class::Forbidden => Hold {
+            retry_after: Some(limits::REJECTED_TOKEN_RECHECK),
+            detail: Some(Detail::TokenRejected),
+            ..hold
+        },
         Class::RateLimited => Hold { reason: Reason::RateLimited, retry_after: error.retry_after, ..hold },
         Class::Transient => Hold { reason: Reason::APIError, retry_after: error.retry_after, ..hold },
-        Class::AlreadyExists => Hold { reason: Reason::AlreadyExists, is_collision: true, ..hold },
-        Class::NotFound | Class::Invalid => Hold { is_unexplained: true, ..hold },
+        Class::AlreadyExists => {
+            Hold { reason: Reason::AlreadyExists, detail: Some(Detail::Collision), ..hold }
+        }
+        Class::NotFound | Class::Invalid => Hold { detail: Some(Detail::Unexplained), ..hold },
     }
 }
 

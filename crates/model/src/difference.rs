@@ -14,7 +14,7 @@ use serde_json::{Map, Value};
 use crate::act::{FieldDiff, GENERATED};
 use crate::desired::Desired;
 use crate::followed::{CONTENT, IGNORES_CONTENT};
-use crate::hold::Hold;
+use crate::hold::{Applied, Detail, Hold};
 use crate::member::SYNCED_HASH;
 use crate::secret_content::VALUE_FIELDS;
 use crate::{Member, kept_members};
@@ -258,8 +258,8 @@ pub fn ensure_update_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(),
         (member.kind.hooks.exposure.widens)(diff.field, &diff.from, &diff.to, &member.object.spec)
     };
     Err(Hold {
-        is_unexplained: input.is_none(),
-        is_ignored: has_been_in_sync(member) && !ignored().any(widens),
+        detail: input.is_none().then_some(Detail::Unexplained),
+        applied: Applied::before_edit_if(has_been_in_sync(member) && !ignored().any(widens)),
         ..Hold::new(Reason::TerminalError, message)
     })
 }

@@ -18,30 +18,51 @@ pub struct Hold {
     pub message: String,
     /// The minimum delay before a retry, regardless of the reason's retry class.
     pub retry_after: Option<Duration>,
-    /// Whether Cloudflare rejected the API token (401 or 403). If so, only one member per token retries, on behalf of
-    /// all members that use the token.
-    pub token_rejected: bool,
+    /// What the reason alone does not tell.
+    pub detail: Option<Detail>,
+    /// How much of the spec the object has all the same.
+    pub applied: Applied,
     /// Whether deleting another resource may end the hold, as when one release replaces an A record with a CNAME. Such
     /// a hold never sets `Stalled`, which would make Helm or Flux give up before the deletion finishes.
     pub may_clear: bool,
-    /// Whether a deletion waits for nothing but the cloudflared that kflare runs for the resource.
-    pub awaits_connector: bool,
-    /// Whether a deletion waits only for another writer to replace the record.
-    pub offers_record: bool,
-    /// Whether the resource gives a peer time to create and register its object.
-    pub awaits_peer: bool,
-    /// Whether Cloudflare's rate limit blocks the token until a known time.
-    pub is_rate_limited: bool,
-    /// Whether a conflict is with a different object, rather than with the one that the resource asks for.
-    pub is_collision: bool,
-    /// Whether Cloudflare has refused in words that no rule knows, so that the refusal may well be temporary.
-    pub is_unexplained: bool,
-    /// Whether Cloudflare has ignored an edit, and the object is still safe to depend on.
-    pub is_ignored: bool,
-    /// Whether the object has all that can be applied, although a reference is unresolved or Cloudflare has yet to activate it.
-    pub is_in_sync: bool,
     /// What a deletion waits for, where the reason does not tell.
     pub obstacle: Obstacle,
+}
+
+/// The cause of a hold, where holds with the same reason are treated differently.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// Cloudflare rejected the API token (401 or 403). Only one member per token retries, on behalf of all that use it.
+    TokenRejected,
+    /// Cloudflare's rate limit blocks the token until a known time.
+    RateLimited,
+    /// The conflict is with a different object, rather than with the one that the resource asks for.
+    Collision,
+    /// Cloudflare has refused in words that no rule knows, so the refusal may well be temporary.
+    Unexplained,
+    /// The resource gives a peer time to create and register its object.
+    AwaitsPeer,
+    /// A deletion waits for nothing but the cloudflared that kflare runs for the resource.
+    AwaitsConnector,
+    /// A deletion waits only for another writer to replace the record.
+    OffersRecord,
+}
+
+/// How much of its spec the object of a held member has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Applied {
+    /// The hold says nothing about that.
+    Unknown,
+    /// Cloudflare has ignored the last edit, and the object is still safe to depend on.
+    BeforeEdit,
+    /// All that can be applied, although a reference is unresolved or Cloudflare has yet to activate the object.
+    All,
+}
+
+impl Applied {
+    pub const fn before_edit_if(is_safe: bool) -> Self {
+        if is_safe { Self::BeforeEdit } else { Self::Unknown }
+    }
 }
 
 /// What a deletion waits for. It decides whether the wait ends with the deletion of the Namespace.
@@ -69,18 +90,21 @@ impl Hold {
             reason,
             message: message.into(),
             retry_after: None,
-            token_rejected: false,
+            detail: None,
+            applied: Applied::Unknown,
             may_clear: false,
-            awaits_connector: false,
-            offers_record: false,
-            awaits_peer: false,
-            is_rate_limited: false,
-            is_collision: false,
-            is_unexplained: false,
-            is_ignored: false,
-            is_in_sync: false,
             obstacle: Obstacle::Other,
         }
+    }
+
+    pub fn is(&self, detail: Detail) -> bool {
+        self.detail == Some(detail)
+    }
+
+    /// Returns the same hold without this detail.
+    #[must_use]
+    pub fn without(self, detail: Detail) -> Self {
+        Self { detail: self.detail.filter(|own| *own != detail), ..self }
     }
 
     /// Creates the hold for a request that got no response. `doing` follows "cannot" in the message.

@@ -15,7 +15,7 @@ use serde_json::{Map, Value};
 use crate::act::{FieldDiff, HIDDEN};
 use crate::difference::has_been_in_sync;
 use crate::finding::{Remark, has_remark};
-use crate::hold::Hold;
+use crate::hold::{Applied, Hold};
 use crate::limits::PEER_SILENT_AFTER;
 use crate::{Member, inputs, policy};
 
@@ -91,7 +91,7 @@ pub fn ensure_changeable(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hol
         return Ok(());
     };
     let hold = Hold::new(Reason::TerminalError, format!("spec.{field} has a new value, but {advice}"));
-    Err(Hold { is_ignored: has_been_in_sync(member), ..hold })
+    Err(Hold { applied: Applied::before_edit_if(has_been_in_sync(member)), ..hold })
 }
 
 /// Returns the hash to record for a secret, if Cloudflare has it.
@@ -202,7 +202,10 @@ pub fn ensure_as_created(member: &Member) -> Result<(), Hold> {
     let fields = Vec::from_iter(fixed().map(|input| format!("spec.{}", input.field))).join(" or ");
     let advice = fixed().find_map(|input| input.fixed).unwrap_or_default();
     let message = format!("{fields} has another value than before; {advice}");
-    Err(Hold { is_ignored: has_been_in_sync(member), ..Hold::new(Reason::TerminalError, message) })
+    Err(Hold {
+        applied: Applied::before_edit_if(has_been_in_sync(member)),
+        ..Hold::new(Reason::TerminalError, message)
+    })
 }
 
 /// Fails if a write of this body needs a secret that the spec does not select, or a proof that cannot be read.

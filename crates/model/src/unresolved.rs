@@ -18,7 +18,7 @@ use serde_json::Value;
 use crate::context::Context;
 use crate::desired::Desired;
 use crate::difference::is_set;
-use crate::hold::Hold;
+use crate::hold::{Applied, Hold};
 use crate::{Lookup, Member, Observed};
 
 /// What was sent for a reference. It is stored as `Kind/namespace/name=ID`, followed by ` in POLICY` if it has one.
@@ -238,7 +238,7 @@ pub fn complete(
         let result =
             if used.sent.id.is_empty() { "its rule is left out" } else { "the reference keeps its last ID" };
         let hold = saying(hold, &format!("{result}, and the rest of the spec is applied"));
-        return Ok(Some(Completed { desired, hold: Hold { is_in_sync: true, ..hold } }));
+        return Ok(Some(Completed { desired, hold: Hold { applied: Applied::All, ..hold } }));
     };
     // Every update clears a field that the spec has dropped, such as the need for an approval.
     let is_dropped = |name: &&str| kind.field(name).is_some() && !is_set(&member.object, name);

@@ -4,6 +4,7 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::retry::Retry;
 use kinds::{Reason, Resource};
+use model::hold::Detail;
 use model::{CreateIntent, Hold, Member, NextCheck, limits, next_poll_delay, policy};
 
 use crate::decide::account;
@@ -46,12 +47,12 @@ pub(crate) fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> Next
         (_, Some(after)) if hold.reason == Reason::RateLimited => {
             NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
         }
-        (_, Some(after)) if hold.awaits_peer => NextCheck::After(after, Class::Retry),
+        (_, Some(after)) if hold.is(Detail::AwaitsPeer) => NextCheck::After(after, Class::Retry),
         (Retry::Look, _) if policy::is_observed(member) => {
             NextCheck::Unsettled(next_poll_delay(&member.object, now))
         }
         // The other settings still need their drift checks.
-        (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.token_rejected => {
+        (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.is(Detail::TokenRejected) => {
             NextCheck::Unsettled(after.unwrap_or(limits::REFUSED_SETTING_RECHECK))
         }
         (Retry::None, _) => NextCheck::Resync,
@@ -62,7 +63,7 @@ pub(crate) fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> Next
         (Retry::Wait, None) => NextCheck::Wait,
         (Retry::Look, _) => NextCheck::After(next_poll_delay(&member.object, now), Class::Drift),
         (Retry::Rejected, Some(after)) => NextCheck::After(after, Class::Drift),
-        (Retry::Rejected, None) if hold.is_unexplained => NextCheck::Refused,
+        (Retry::Rejected, None) if hold.is(Detail::Unexplained) => NextCheck::Refused,
         (Retry::Rejected, None) => NextCheck::Resync,
         (Retry::Fault, after) => NextCheck::Fault(after),
     }

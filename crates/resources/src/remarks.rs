@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use kinds::{Reason, names};
 use model::dns::{Served, Standby};
 use model::finding::{Remark, has_remark};
+use model::hold::{Applied, Detail};
 use model::{
     Event, FieldDiff, Hold, Member, Snapshot, followed, host_claims, parents, policy, private_network,
 };
@@ -70,16 +71,16 @@ pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
         let states = [Remark::StandbyReady, Remark::StandbyNotReady, Remark::TunnelDown];
         states.into_iter().any(|state| has_remark(&member.object, state))
     };
-    if hold.is_rate_limited {
+    if hold.is(Detail::RateLimited) {
         Some(Remark::RateLimited)
     } else if matches!(hold.reason, Reason::Paused | Reason::InvalidSpec) && is_standby() {
         Some(Remark::StandbyNotReady)
     } else if freeze::is_cause_of(member, hold) {
         Some(Remark::Frozen)
-    } else if hold.is_ignored {
+    } else if hold.applied == Applied::BeforeEdit {
         Some(Remark::NotApplied)
     } else {
-        (is_conflict && hold.is_collision).then_some(Remark::Collision)
+        (is_conflict && hold.is(Detail::Collision)).then_some(Remark::Collision)
     }
 }
 

@@ -12,6 +12,7 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, Resource, names};
 use model::conditions::{finding_condition, set_condition, set_conditions, transition_time};
 use model::finding::{self, Remark};
+use model::hold::Detail;
 use model::member::SYNCED_HASH;
 use model::{
     Deletion, End, Event, Hold, Member, MemberId, MemberStep, NextCheck, Observed, Snapshot, Step, followed,
@@ -191,8 +192,8 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             .or_else(|| registration::left_beside(snapshot, member))
             .or_else(|| remarks::follow_up(member)),
         reason: Some(reason),
-        token_rejected: failure.as_ref().is_some_and(|hold| hold.token_rejected),
-        offers_record: hold.is_some_and(|hold| hold.offers_record),
+        token_rejected: failure.as_ref().is_some_and(|hold| hold.is(Detail::TokenRejected)),
+        offers_record: hold.is_some_and(|hold| hold.is(Detail::OffersRecord)),
         unreported: unreported.cloned().map(Box::new),
         next: match next(member, hold, now) {
             NextCheck::Resync | NextCheck::Refused if has_deadline => {
@@ -321,7 +322,7 @@ fn record_conditions(
         .zip(old_message)
         .is_some_and(|(remark, old)| old != message && remark.split("; ").any(|it| !old.contains(it)));
     let normal = ready == "True" && (remark.is_none() || standby == Some(Remark::StandbyReady))
-        || hold.is_some_and(|hold| hold.awaits_peer)
+        || hold.is_some_and(|hold| hold.is(Detail::AwaitsPeer))
         || matches!(
             reason,
             Reason::Paused
@@ -347,7 +348,7 @@ fn other_conditions(
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let awaits_prune =
         hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(&member.object, now);
-    let awaits_connector = hold.is_some_and(|hold| hold.awaits_connector);
+    let awaits_connector = hold.is_some_and(|hold| hold.is(Detail::AwaitsConnector));
     let warning = if hold.is_none() { remarks::shared_record(member) } else { None };
     let shared = warning.map(|warning| {
         let mut condition = like_ready(names::RECORD_SHARED);
@@ -375,7 +376,7 @@ fn other_conditions(
         when(is_stalled, names::STALLED),
         when(awaits_prune, names::AWAITING_PRUNE),
         when(awaits_connector, names::AWAITING_CONNECTOR),
-        when(hold.is_some_and(|hold| hold.awaits_peer), names::AWAITING_PEER),
+        when(hold.is_some_and(|hold| hold.is(Detail::AwaitsPeer)), names::AWAITING_PEER),
         (names::RECORD_SHARED, shared),
         (names::HAS_PEERS, peers),
         (names::UNDER_ATTACK, shape::under_attack::condition(member, now)),

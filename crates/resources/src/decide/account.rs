@@ -6,6 +6,7 @@ use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
 use kinds::{Reason, names};
 use model::api_error::{credentials, hold_from_verifying, is_transient};
+use model::hold::Detail;
 use model::{
     Event, Hold, Member, Observed, ReadFault, Snapshot, Step, access, at_seconds, context, hold_from_fault,
     limits, remove, rollback,
@@ -62,7 +63,7 @@ fn ensure_active(member: &Member) -> Result<(), Hold> {
     };
     // A disabled token can be re-enabled and an expired one extended without any Kubernetes event.
     let retry_after = Some(limits::REJECTED_TOKEN_RECHECK);
-    Err(Hold { retry_after, token_rejected: true, ..Hold::new(Reason::InvalidToken, message) })
+    Err(Hold { retry_after, detail: Some(Detail::TokenRejected), ..Hold::new(Reason::InvalidToken, message) })
 }
 
 fn is_rejected(member: &Member) -> bool {

@@ -8,6 +8,7 @@
 
 use kinds::Reason;
 use kinds::table::Lifecycle;
+use model::hold::Detail;
 use model::registry::RegistryRequest;
 use model::{ApplyTask, Hold, Member, MemberId, Observed, Snapshot, Step, Upkeep, Write, context, policy};
 
@@ -19,7 +20,7 @@ pub(crate) fn is_waiting(member: &Member, step: &Step) -> bool {
     let Step::Held(hold) = step else { return false };
     member.is_in_teardown()
         && matches!(hold.reason, Reason::InUse | Reason::BucketNotEmpty | Reason::ListInUse)
-        && !hold.awaits_connector
+        && !hold.is(Detail::AwaitsConnector)
         && member.kind.lifecycle == Lifecycle::Managed
         // A deleted API token is always revoked.
         && !member.kind.traits().is_credential

@@ -9,6 +9,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinds::table::Lifecycle;
 use kinds::{Reason, Resource};
+use model::hold::Detail;
 use model::kept_objects::Cause;
 use model::limits::{TEARDOWN_RECHECK, TEARDOWN_WAIT};
 use model::protective::NAMESPACE_DELETED;
@@ -53,7 +54,7 @@ fn needs_person(member: &Member, hold: &Hold) -> bool {
         // A token that does not work at all is an outage. One that works lacks a permission.
         Reason::TerminalError => {
             let token_works = member.account.found().is_some_and(|account| account.ready() == Some("True"));
-            !hold.is_rate_limited && (token_works || !hold.token_rejected)
+            !hold.is(Detail::RateLimited) && (token_works || !hold.is(Detail::TokenRejected))
         }
         _ => false,
     }

@@ -3,20 +3,25 @@
 
 use jiff::Timestamp;
 use kinds::{Reason, names};
+use model::hold::Detail;
 use model::{Hold, Member, Obstacle, limits};
 
 /// Fails while cloudflared runs, because Cloudflare does not delete a tunnel that has connections.
 pub(crate) fn ensure_stopped(member: &Member) -> Result<(), Hold> {
     let Some(deployment) = &member.connector else { return Ok(()) };
     let message = format!("waiting for cloudflared to stop: Deployment {deployment}");
-    Err(Hold { awaits_connector: true, obstacle: Obstacle::Temporary, ..Hold::new(Reason::InUse, message) })
+    Err(Hold {
+        detail: Some(Detail::AwaitsConnector),
+        obstacle: Obstacle::Temporary,
+        ..Hold::new(Reason::InUse, message)
+    })
 }
 
 /// Adapts the wait of a tunnel that is connected, if the connections may be those of Pods that kflare has just removed.
 pub(crate) fn after_removal(member: &Member, hold: Hold, now: Timestamp) -> Hold {
     let stopped = member.object.condition_of(names::AWAITING_CONNECTOR);
     // Without the condition, kflare would start the cloudflared again.
-    let hold = Hold { awaits_connector: stopped.is_some(), ..hold };
+    let hold = Hold { detail: stopped.map(|_| Detail::AwaitsConnector), ..hold };
     let since = match stopped {
         Some(condition) => condition["lastTransitionTime"].as_str().and_then(|time| time.parse().ok()),
         // The deletion of a Namespace removes the Deployment before kflare does.

@@ -7,6 +7,7 @@ use kinds::Reason;
 use kinds::json::put;
 use kinds::table::{Call, JsonType, Lifecycle};
 use model::difference::{remove, set_names};
+use model::hold::Applied;
 use model::request::reading_context;
 use model::{
     FieldDiff, Hold, Member, Observed, Snapshot, context, lag, limits, merge_patch, policy, secret_input,
@@ -20,7 +21,7 @@ use crate::shape::{self, reading, settings, switches, token, upload};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     // With these holds, the object itself is in sync.
-    let hold = hold.filter(|hold| !hold.is_in_sync);
+    let hold = hold.filter(|hold| hold.applied != Applied::All);
     let hold = hold.filter(|hold| parent_read::finish(member).err().as_ref() != Some(hold));
     let hold = hold.filter(|hold| rotation::ensure_served(member).err().as_ref() != Some(hold));
     if member.kind.traits().has_settings {

@@ -8,6 +8,7 @@ use kinds::Reason;
 use model::dns::published::PublishedRecords;
 use model::dns::zone::{Zone, zone_of};
 use model::finding::{Finding, Scope};
+use model::hold::Detail;
 use model::limits::POLL_INTERVAL_MAX;
 use model::published::{FilterState, Problem, Published, takes_host_down};
 use model::{Event, Hold, MemberId, listed};
@@ -99,7 +100,7 @@ impl Publication {
 
     /// Returns a problem for each host that a failure leaves without a record, unless it is among the `known` ones.
     fn unserved(&self, memory: &Memory, failure: &Hold, known: &[Problem]) -> Vec<Problem> {
-        if failure.is_rate_limited || self.inputs.is_observed || self.inputs.is_preview {
+        if failure.is(Detail::RateLimited) || self.inputs.is_observed || self.inputs.is_preview {
             return Vec::new();
         }
         let known = BTreeSet::from_iter(known.iter().map(|problem| &problem.host));

@@ -17,6 +17,7 @@ use model::dns::zone::zone_of;
 use model::dns::{
     self, FormerRecord, HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, host_entry, parse_records,
 };
+use model::hold::Detail;
 use model::host_proof::HostProof;
 use model::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
@@ -80,7 +81,9 @@ impl<'p> ZoneSync<'p> {
                 live
             }
             // A token may see more zones than it can edit.
-            Err(hold) if hold.token_rejected && memory.held.is_empty() && !has_hosts() => Vec::new(),
+            Err(hold) if hold.is(Detail::TokenRejected) && memory.held.is_empty() && !has_hosts() => {
+                Vec::new()
+            }
             Err(hold) => {
                 memory.digest = None;
                 return Err(hold);
@@ -246,7 +249,7 @@ impl<'p> ZoneSync<'p> {
             }
             Some(mut hold) => {
                 // A rejection that fails the whole zone points to an outdated list, so it is retried whatever its class.
-                if hold.reason.stalls() && !hold.token_rejected {
+                if hold.reason.stalls() && !hold.is(Detail::TokenRejected) {
                     hold = Hold::new(Reason::APIError, hold.message);
                 }
                 memory.batches.failed(outcome, hold);

@@ -6,6 +6,7 @@ use cf_api::budget::Class;
 use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::request::PathError;
 use kinds::retry::Retry;
+use model::hold::Detail;
 use model::limits::REJECTED_TOKEN_RECHECK;
 use model::{Hold, NextCheck, Outcome};
 
@@ -129,7 +130,7 @@ impl From<Hold> for ReconcileError {
     fn from(hold: Hold) -> Self {
         // A problem with the token's Secret is fixed by editing it, which triggers a watch event.
         if hold.reason.retry() == Retry::Fault {
-            Self { is_rate_limited: hold.is_rate_limited, ..Self::fault(hold.message) }
+            Self { is_rate_limited: hold.is(Detail::RateLimited), ..Self::fault(hold.message) }
         } else {
             Self::waits(hold.message)
         }

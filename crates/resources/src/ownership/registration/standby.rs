@@ -6,6 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinds::retry::Retry;
 use kinds::{Reason, names};
+use model::hold::Detail;
 use model::limits::PEER_CREATES_WITHIN;
 use model::registry::{Cluster, Registry, RegistryRequest, Relation, Situation};
 use model::{ApplyTask, Hold, Member, Planned, Proof, Step, Write, listed};
@@ -158,5 +159,9 @@ fn await_peer(
     if left.is_zero() || has_failed || registry.is_simulated {
         return Ok(());
     }
-    Err(Hold { retry_after: Some(left), awaits_peer: true, ..Hold::new(Reason::Standby, message) })
+    Err(Hold {
+        retry_after: Some(left),
+        detail: Some(Detail::AwaitsPeer),
+        ..Hold::new(Reason::Standby, message)
+    })
 }

@@ -7,6 +7,7 @@ use cf_api::error::Class as ErrorClass;
 use kinds::table::IdFormat;
 use kinds::{Reason, names};
 use model::followed::IGNORES_CONTENT;
+use model::hold::Detail;
 use model::limits::LOST_NAME_BYTES_MAX;
 use model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
@@ -129,7 +130,7 @@ fn mention_sharer(task: &ApplyTask<'_>, free: &[&Value], mut hold: Hold) -> Hold
     let ApplyTask { snapshot, id, member, .. } = *task;
     let holder = free.iter().find_map(|object| snapshot.other_holder(id, member.kind.id_of(object)?));
     if let (Reason::AlreadyExists, Some(other)) = (hold.reason, holder) {
-        hold.is_collision = false;
+        hold = hold.without(Detail::Collision);
         hold.may_clear = other.key.namespace == id.key.namespace;
         let otherwise = match hold.may_clear {
             true => "deleting that resource hands the object over to this one".to_owned(),

@@ -2,6 +2,7 @@
 //! one. `create` and `update` plan the writes.
 
 use kinds::Reason;
+use model::hold::Applied;
 use model::{
     ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, host_claims, hosts,
     limits, policy, recently_written,
@@ -95,7 +96,7 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     match covered::update(task, |task| update(task, live, external))? {
         Step::Done => match (member.kind.hooks.checks.failing)(&member.object.spec, live) {
             Some((reason, why)) if reason.awaits_activation() => {
-                Err(Hold { is_in_sync: true, ..Hold::new(reason, why) })
+                Err(Hold { applied: Applied::All, ..Hold::new(reason, why) })
             }
             Some((reason, why)) => {
                 let retry_after = Some(limits::POLL_INTERVAL_MAX);

@@ -11,6 +11,7 @@ use kinds::table::Paging;
 use kinds::{Kind, Reason};
 use model::dns::zone::Zone;
 use model::dns::{self, Action, Holders, Publishers, Writer, ZoneRecords, parse_record};
+use model::hold::Detail;
 use model::progress::describe_record;
 use model::request::fill;
 use model::{
@@ -89,8 +90,10 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
         Ok(permit) => permit,
         Err(refusal) => {
             let message = format!("cannot take over {host}: {}", refusal.message);
-            let hold =
-                Hold { is_collision: true, ..Hold::new(refusal.reason(Reason::HostnameConflict), message) };
+            let hold = Hold {
+                detail: Some(Detail::Collision),
+                ..Hold::new(refusal.reason(Reason::HostnameConflict), message)
+            };
             return take_back_create_intent(member).map(Some).ok_or(hold);
         }
     };

@@ -6,6 +6,7 @@ use cf_api::error::Class as ErrorClass;
 use cf_api::request::Request;
 use kinds::table::Paging;
 use kinds::{Kind, Reason, names};
+use model::hold::Detail;
 use model::resources::zone_kind;
 use model::{Event, Hold, NEEDS_PERMISSION, ReadFault, limits, listed, shortened};
 use serde_json::Value;
@@ -136,7 +137,7 @@ pub(super) fn failed_reads(deleted: &Kind, losses: &Losses) -> impl Iterator<Ite
                 let hold = Hold::new(reason, format!("cannot {doing}: {}", error.text()));
                 Some(Hold {
                     retry_after: error.retry_after,
-                    is_rate_limited: error.blocked_until.is_some(),
+                    detail: error.blocked_until.is_some().then_some(Detail::RateLimited),
                     ..hold
                 })
             }

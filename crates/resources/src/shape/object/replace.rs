@@ -13,6 +13,7 @@ use kinds::{Reason, Resource, names};
 use model::dns::zone::Zone;
 use model::dns::{LiveRecord, ZoneRecords, collide, is_address, parse_record};
 use model::former_holders::HostRequest;
+use model::hold::Detail;
 use model::host_proof::HostProof;
 use model::registry::RegistryRequest;
 use model::request::request;
@@ -56,7 +57,11 @@ pub(super) fn ensure_no_gap(task: &DeleteTask<'_>) -> Result<(), Hold> {
             names::DELETION_POLICY
         );
         let hold = Hold::new(Reason::AwaitingSuccessor, message);
-        return Err(Hold { retry_after: Some(limits::POLL_INTERVAL_MIN), offers_record: true, ..hold });
+        return Err(Hold {
+            retry_after: Some(limits::POLL_INTERVAL_MIN),
+            detail: Some(Detail::OffersRecord),
+            ..hold
+        });
     }
     // A dry run shows the outcome of the exchange.
     if snapshot.deletions.simulated.is_some() {
@@ -80,7 +85,7 @@ pub(super) fn ensure_no_gap(task: &DeleteTask<'_>) -> Result<(), Hold> {
     );
     Err(Hold {
         retry_after: Some(left),
-        offers_record: true,
+        detail: Some(Detail::OffersRecord),
         ..Hold::new(Reason::AwaitingSuccessor, message)
     })
 }

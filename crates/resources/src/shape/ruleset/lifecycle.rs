@@ -5,6 +5,7 @@ use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::{Reason, names};
 use model::finding::{Remark, has_remark};
+use model::hold::Detail;
 use model::{
     ApplyTask, Context, CreateIntent, DeleteTask, Desired, Hold, Intent, Member, MemberId, Observed, Proof,
     Snapshot, Step, Write, applied_list, ensure_update_applied, hold_from_fault, policy, recently_written,
@@ -178,7 +179,7 @@ pub(super) fn ensure_due(member: &Member) -> Result<(), Hold> {
     match failures.find(|reason| condition["reason"] == reason.name()) {
         Some(reason) => Err(Hold {
             may_clear: reason.stalls() && object.condition_of(names::STALLED).is_none(),
-            is_rate_limited: has_remark(object, Remark::RateLimited),
+            detail: has_remark(object, Remark::RateLimited).then_some(Detail::RateLimited),
             ..Hold::new(reason, text(condition, "message"))
         }),
         None => Ok(()),

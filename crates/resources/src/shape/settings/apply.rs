@@ -5,6 +5,7 @@ use kinds::hooks::settings::{overlaid, satisfies};
 use kinds::json::put;
 use kinds::table::{Call, Endpoint, Field, Parents};
 use kinds::{Kind, Reason, Resource};
+use model::hold::Detail;
 use model::request::request;
 use model::{
     ApplyTask, Desired, FieldDiff, Hold, Member, Observed, Planned, Step, Write, awaited,
@@ -183,7 +184,8 @@ fn combined(member: &Member, mut failures: Vec<(&str, Hold)>) -> Option<Hold> {
         ));
     }
     let (_, first) = failures.first()?;
+    let hold = Hold { message: parts.join("; "), ..first.clone() };
     // A token that lacks the permission for one setting still works for the others.
-    let token_rejected = first.token_rejected && member.details.values().all(|it| it.seen().is_none());
-    Some(Hold { message: parts.join("; "), token_rejected, ..first.clone() })
+    let token_works = member.details.values().any(|detail| detail.seen().is_some());
+    Some(if token_works { hold.without(Detail::TokenRejected) } else { hold })
 }

@@ -7,6 +7,7 @@ use kinds::hooks::settings::{initial, overlaid};
 use kinds::json::put;
 use kinds::table::{Call, Endpoint};
 use kinds::{Kind, Reason};
+use model::hold::Detail;
 use model::request::request;
 use model::{
     Act, Member, Observed, Outcome, Part, Read, ReadFault, ReadResponse, ReadTarget, Reply, Snapshot, Write,
@@ -127,7 +128,7 @@ pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
         _ => unexpected_response(),
     };
     let mut hold = hold_from_setting(member, &fault, Call::Update, &fields.join(", "), endpoint);
-    if hold.is_unexplained
+    if hold.is(Detail::Unexplained)
         && member.detail(endpoint.path).seen().is_some_and(|read| read["editable"] == false)
     {
         hold.message.push_str("; it is fixed on this zone's plan, so remove the field, or change the plan");
