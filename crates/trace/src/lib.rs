@@ -84,6 +84,7 @@ mod tracer;
 mod tunnel;
 mod unserved;
 mod unwritten;
+mod verdict;
 mod visitors;
 mod warnings;
 mod way;
@@ -104,7 +105,7 @@ pub use self::health::{awaited, is_in_sync, own_health};
 pub use self::host_check::{HostChecks, shortest_pause};
 pub use self::kinds_read::is_read;
 pub use self::link::Link;
-pub use self::people::{Grant, Names, People, Verdict};
+pub use self::people::{Names, People};
 pub use self::reach::{HostReach, Logins, PathReach, Reach};
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Host, Outcome, Trace};
@@ -114,6 +115,7 @@ pub use self::state::{Health, State};
 pub use self::summary::{HostState, Summary};
 pub use self::targets::{Promise, Skip, Target, Targets, is_public_name};
 pub use self::tunnel::{connector_link, tunnel_link};
+pub use self::verdict::{Grant, Verdict};
 pub use self::visitors::{
     BackendChange, Direction, Edit, Effect, Moment, NAMED_USERS, PersonChange, Question, Unjudged,
     VisitorChange, VisitorsView, split_by_cause,

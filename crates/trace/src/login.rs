@@ -10,13 +10,14 @@ use model::finding::{Entry, Step};
 use crate::address::{self, Address};
 use crate::facts::{Application, Facts};
 use crate::link::Link;
-use crate::people::{Deciding, People};
+use crate::people::People;
 use crate::policies::Admission;
 use crate::request::{DeclaredRules, Request};
 use crate::result::Access;
 use crate::rule::Closed;
 use crate::services::Backend;
 use crate::state::{Health, State};
+use crate::verdict::Deciding;
 use crate::way::{Instead, Way};
 
 /// What an answer about a person depends on if the cluster does not show the application.

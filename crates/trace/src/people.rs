@@ -1,21 +1,18 @@
-//! Says which people the login of a path admits, and why. What was not read never gives "no".
+//! Answers "may this person enter this path?" with yes, no or "depends".
 //!
-//! The operator builds a [`People`] for each path at each scrape and asks it nothing, so it only shares the policies.
+//! The applications that cover the path each judge the address (`gate`). Their common answer holds, unless there is a [`Doubt`]
+//! about whether they decide at all. What was not read never gives "no". `verdict` puts the reasons into words.
+//!
+//! The operator builds a [`People`] for each path at each scrape and asks it nothing, so building one copies no policy.
 
 use std::collections::BTreeSet;
-use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::names;
-use kinds::names::routing::{APPLICATION_KIND, GROUP_KIND, POLICY_KIND};
-use serde::Serialize;
-
-use crate::access_rules::{Reference, Rules, Selector};
-use crate::gate::{Answer, Applied, Gate, Guard, Judgment};
-use crate::policies::{Decision, Directory, Listed, Policy};
-use crate::strangers::{Located, Matched};
+use crate::access_rules::{Rules, Selector};
+use crate::gate::{Answer, Gate, Guard, Judgment};
+use crate::verdict::{Deciding, Verdict};
 
 /// Who may enter one path.
 #[derive(Clone, Debug, Default)]
@@ -25,58 +22,15 @@ pub struct People {
     doubt: Option<Doubt>,
 }
 
-/// What keeps the applications from having the last word.
+/// A reason why the applications alone do not decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Doubt {
-    /// The login is not known, as this text says.
+    /// The login was not read. The text names it.
     Unread(&'static str),
-    /// The requests may not pass the login.
+    /// The requests may go past Cloudflare's proxy, and so past the login.
     MayBeUnproxied,
     /// No application covers the path and the organization denies such requests, or its rule is closed.
     DeniedByDefault,
-}
-
-/// An application, with the cluster's names for what Cloudflare has.
-#[derive(Clone, Debug)]
-pub(super) struct Deciding {
-    pub(super) gate: Arc<Gate>,
-    /// That of its resource, unless it was made in the dashboard.
-    pub(super) declared: Option<Arc<Gate>>,
-    pub(super) cluster: Arc<Directory>,
-}
-
-/// An answer, with its reasons.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Verdict {
-    /// Whether the address is admitted.
-    pub answer: Answer,
-    /// Every way in. If the answer is yes, only the certain ones.
-    pub through: Vec<Grant>,
-    /// What else decides, if the answer depends on something.
-    pub depends_on: Vec<String>,
-}
-
-/// A rule that lets somebody in.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Grant {
-    /// The application.
-    pub application: String,
-    /// Its policy, or the annotation that the policy is written from.
-    pub policy: String,
-    /// The group that has the rule, unless the policy itself does.
-    pub group: Option<String>,
-    /// Whom the rule names, such as an address, `@example.com` or `everyone`.
-    pub rule: String,
-}
-
-impl fmt::Display for Grant {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.group {
-            Some(group) => write!(f, "{group} in {}", self.policy),
-            None => f.write_str(&self.policy),
-        }
-    }
 }
 
 /// What the rules of a login name, in lower case, whether they admit it or keep it out.
@@ -98,26 +52,31 @@ impl People {
         Self { deciding: Vec::new(), doubt: Some(Doubt::Unread(what)) }
     }
 
-    /// Applications act only on the requests that pass Cloudflare's proxy.
+    /// The people whom these applications admit. They act only on the requests that pass Cloudflare's proxy, and `is_proxied`
+    /// is `None` if that is not known.
     pub(super) fn behind(applications: impl Iterator<Item = Deciding>, is_proxied: Option<bool>) -> Self {
+        if is_proxied == Some(false) {
+            return Self::PUBLIC;
+        }
         let mut deciding: Vec<Deciding> = Vec::new();
-        for next in applications {
+        for application in applications {
             // Several addresses of one application may cover a path.
-            if deciding.iter().all(|known| !Arc::ptr_eq(&known.gate, &next.gate)) {
+            let is_repeated = deciding.iter().any(|known| Arc::ptr_eq(&known.gate, &application.gate));
+            if !is_repeated {
+                // There is one of these for each path, and nearly all have one application.
                 deciding.reserve_exact(1);
-                deciding.push(next);
+                deciding.push(application);
             }
         }
-        match is_proxied {
-            Some(false) => Self::PUBLIC,
-            None if !deciding.is_empty() => Self { deciding, doubt: Some(Doubt::MayBeUnproxied) },
-            _ => Self { deciding, doubt: None },
-        }
+        let may_be_bypassed = is_proxied.is_none() && !deciding.is_empty();
+        Self { deciding, doubt: may_be_bypassed.then_some(Doubt::MayBeUnproxied) }
     }
 
-    /// Leaves only the applications to decide.
+    /// The same people, on the assumption that the requests pass Cloudflare's proxy.
     pub(super) fn if_proxied(mut self) -> Self {
-        self.doubt.take_if(|doubt| *doubt == Doubt::MayBeUnproxied);
+        if self.doubt == Some(Doubt::MayBeUnproxied) {
+            self.doubt = None;
+        }
         self
     }
 
@@ -130,8 +89,8 @@ impl People {
     #[must_use]
     pub fn admits(&self, address: &str) -> Verdict {
         let address = address.trim().to_lowercase();
-        let judgments = Vec::from_iter(self.gates().map(|gate| gate.judge(&address)));
-        let answers = BTreeSet::from_iter(judgments.iter().map(|judgment| judgment.answer));
+        let judgments: Vec<Judgment<'_>> = self.gates().map(|gate| gate.judge(&address)).collect();
+        let answers: BTreeSet<Answer> = judgments.iter().map(|judgment| judgment.answer).collect();
         let answer = self.overall(answers.iter().copied());
         let mut verdict = Verdict { answer, through: Vec::new(), depends_on: Vec::new() };
         for (deciding, judgment) in self.deciding.iter().zip(&judgments) {
@@ -150,19 +109,22 @@ impl People {
         verdict
     }
 
-    /// Returns the answer of [`Self::admits`] alone.
+    /// Like [`Self::admits`], without the reasons.
     #[must_use]
     pub fn answer(&self, address: &str) -> Answer {
         let address = address.trim().to_lowercase();
         self.overall(self.gates().map(|gate| gate.judge(&address).answer))
     }
 
+    /// Combines the answers of the applications. Without any application, the path is public.
     fn overall(&self, answers: impl Iterator<Item = Answer>) -> Answer {
-        let agreed = answers.reduce(|all, next| if all == next { all } else { Answer::Depends });
-        match (self.doubt, agreed) {
-            (Some(Doubt::Unread(_)), _) | (Some(Doubt::MayBeUnproxied), Some(Answer::No)) => Answer::Depends,
-            (Some(Doubt::DeniedByDefault), _) => Answer::No,
-            (_, agreed) => agreed.unwrap_or(Answer::Yes),
+        let common = answers.reduce(|so_far, next| if so_far == next { so_far } else { Answer::Depends });
+        match self.doubt {
+            Some(Doubt::Unread(_)) => Answer::Depends,
+            Some(Doubt::DeniedByDefault) => Answer::No,
+            // Somebody whom the login keeps out may not meet it.
+            Some(Doubt::MayBeUnproxied) if common == Some(Answer::No) => Answer::Depends,
+            Some(Doubt::MayBeUnproxied) | None => common.unwrap_or(Answer::Yes),
         }
     }
 
@@ -179,7 +141,7 @@ impl People {
             && self.gates().all(|gate| gate.guard != Guard::NotInSync)
     }
 
-    /// Returns what its policies and their groups name.
+    /// Returns the addresses and domains in the policies and their groups.
     #[must_use]
     pub fn names(&self) -> Names<'_> {
         let (mut addresses, mut domains) = (Vec::new(), BTreeSet::new());
@@ -202,119 +164,35 @@ impl People {
         self.gates().map(Gate::longest_session).max().flatten()
     }
 
-    /// Two logins with the same digest give the same answer for every address.
+    /// A hash of all that an answer depends on. Two logins with the same digest give the same answer for every address.
     #[must_use]
     pub fn digest(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         self.doubt.hash(&mut hasher);
         for gate in self.gates() {
-            gate.guard.hash(&mut hasher);
-            for (_, policy) in gate.policies() {
-                let deciding = |policy: &Policy| {
-                    (
-                        policy.decision,
-                        policy.needs_approval,
-                        gate.needs_account(policy),
-                        policy.rules.unmeetable.is_some(),
-                    )
-                };
-                policy.map(|policy| (deciding(policy), policy.rules.lists())).hash(&mut hasher);
-            }
-            for (group, rules) in gate.groups() {
-                (group, rules.map(|rules| (rules.lists(), rules.unmeetable.is_some()))).hash(&mut hasher);
-            }
+            hash_application(gate, &mut hasher);
         }
         hasher.finish()
     }
 }
 
-impl Verdict {
-    fn depend_on(&mut self, what: String) {
-        if self.answer == Answer::Depends && !self.depends_on.contains(&what) {
-            self.depends_on.push(what);
+fn hash_application(gate: &Gate, hasher: &mut DefaultHasher) {
+    gate.guard.hash(hasher);
+    for (_, policy) in gate.policies() {
+        policy.is_some().hash(hasher);
+        if let Some(policy) = policy {
+            (policy.decision, policy.needs_approval, gate.needs_account(policy)).hash(hasher);
+            hash_rules(&policy.rules, hasher);
+        }
+    }
+    for (group, rules) in gate.groups() {
+        (group, rules.is_some()).hash(hasher);
+        if let Some(rules) = rules {
+            hash_rules(rules, hasher);
         }
     }
 }
 
-impl Deciding {
-    fn explain(&self, judgment: &Judgment<'_>, verdict: &mut Verdict) {
-        if self.gate.guard == Guard::NotInSync {
-            verdict.depend_on(format!("{}, which is not in sync", self.application()));
-        }
-        let is_certain = judgment.answer == Answer::Yes;
-        for applied in judgment.applied.iter().filter(|applied| applied.is_certain == is_certain) {
-            let Some(policy) = applied.policy else {
-                verdict.depend_on(self.policy(applied));
-                continue;
-            };
-            let visitors = judgment.visitors(policy);
-            if policy.decision != Decision::Deny {
-                let at_least = if applied.matched == Matched::All { Matched::All } else { Matched::Unknown };
-                verdict.through.extend(visitors.ways_in(&policy.rules, at_least).iter().map(|found| Grant {
-                    application: self.application(),
-                    policy: self.policy(applied),
-                    group: found.group.map(|group| self.group(group)),
-                    rule: self.rule(found),
-                }));
-            }
-            for found in visitors.undecided(&policy.rules) {
-                verdict.depend_on(self.rule(&found));
-            }
-            if policy.decision == Decision::Allow && policy.needs_approval {
-                verdict.depend_on("an approval".to_owned());
-            }
-            if policy.decision == Decision::Allow && self.gate.needs_account(policy) {
-                verdict.depend_on("an account at the identity provider".to_owned());
-            }
-        }
-    }
-
-    fn application(&self) -> String {
-        match &self.declared {
-            Some(declared) => format!("{APPLICATION_KIND} {}", declared.application),
-            None => format!("application {:?} in the dashboard", &*self.gate.application.name),
-        }
-    }
-
-    /// Calls a policy by the name under which the user can edit it.
-    fn policy(&self, applied: &Applied<'_>) -> String {
-        match applied.listed {
-            Listed::Own(policy) => {
-                let is_same =
-                    |listed: &Listed| matches!(listed, Listed::Own(own) if own.title == policy.title);
-                let mut policies = self.declared.iter().map(|declared| &declared.policies);
-                if policies.any(|own| own.are_from_route && own.listed.iter().any(is_same)) {
-                    format!("annotation {}", names::LOGIN)
-                } else {
-                    policy.title.clone()
-                }
-            }
-            Listed::Reusable(reference) => {
-                let named = self.cluster.policy(reference).or(applied.policy);
-                title(POLICY_KIND, reference, named.map(|policy| &policy.title), applied.policy.is_some())
-            }
-        }
-    }
-
-    fn group(&self, reference: &Reference) -> String {
-        let own = self.gate.directory.groups.get(reference);
-        let named = self.cluster.groups.get(reference).or(own).map(|known| &known.value.title);
-        title(GROUP_KIND, reference, named, own.is_some_and(|known| known.is_in_sync))
-    }
-
-    fn rule(&self, found: &Located<'_>) -> String {
-        match found.rule {
-            Selector::Group(group) => self.group(group),
-            other => other.to_string(),
-        }
-    }
-}
-
-fn title(kind: &str, reference: &Reference, known: Option<&String>, is_read: bool) -> String {
-    match (known, reference) {
-        (Some(title), _) if is_read => title.clone(),
-        (Some(title), _) => format!("{title}, which is not in sync or was not read"),
-        (None, Reference::Resource(key)) => format!("{kind} {key}, which was not found"),
-        (None, Reference::Id(id)) => format!("the {kind} with ID {id}, which was not read"),
-    }
+fn hash_rules(rules: &Rules, hasher: &mut DefaultHasher) {
+    (rules.lists(), rules.unmeetable.is_some()).hash(hasher);
 }

@@ -9,8 +9,9 @@ use serde_json::{Value, json};
 use crate::access_rules::{LoginMethod, Reference, Rules};
 use crate::gate::Answer::{self, Depends, No, Yes};
 use crate::gate::{Gate, Guard};
-use crate::people::{Deciding, People};
+use crate::people::People;
 use crate::policies::{Directory, Group, Known, Listed, Policies, Policy};
+use crate::verdict::Deciding;
 
 const BOB: &str = "bob@example.com";
 

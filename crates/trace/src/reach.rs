@@ -13,8 +13,8 @@ use crate::follow::Follower;
 use crate::gate::Answer;
 use crate::live::Live;
 use crate::login;
-use crate::people::Verdict;
 use crate::result::{Access, Host, Trace};
+use crate::verdict::Verdict;
 
 /// What one address can enter.
 #[derive(Debug, Default, Serialize)]

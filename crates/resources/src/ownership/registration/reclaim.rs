@@ -1,11 +1,14 @@
-//! Finds the object that this owner holds for a resource without one, so that a rebuilt cluster creates no second object.
+//! Lets a rebuilt cluster find the objects of the lost one, so that it creates nothing twice.
 //!
-//! | Since the entry was written | The object is found by |
-//! |---|---|
-//! | The key is the same, or only a loose part of it has changed, such as a DNS record's content | The lookup by key |
-//! | The key has changed, in the spec or in the dashboard | Its ID, in the whole list |
+//! A resource that is applied to a new cluster has no ID. But the registry still says which objects this owner holds, and
+//! under which resource's name. [`reclaim`] takes the first of these that exists:
 //!
-//! The second row needs an object that only predecessors hold.
+//! 1. An object that the lookup by key has found, and that is held under this resource's name.
+//! 2. An object that a lost cluster held under this name, although its key is another one. A queue that was renamed in the
+//!    spec or in the dashboard is such a one. Only the whole list has it ([`former_objects`]).
+//! 3. An object with the spec's key that this owner holds under another name.
+//!
+//! In the second case, the object's cluster first gets time to show that it still runs.
 
 use kinds::names::routing::TUNNEL_KIND;
 use kinds::table::Parents;
@@ -22,30 +25,44 @@ use super::lookup::{self, reclaimable};
 use super::pointer::is_at_peer;
 use crate::ownership::patches::take;
 
-/// An object that a member may reclaim. The order of the fields is the order of preference.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+/// An object that this owner holds, and that no other resource of the cluster has claimed.
 struct Candidate<'c> {
-    has_same_name: bool,
-    has_same_key: bool,
     id: &'c str,
-    is_created: bool,
+    /// Whether it is held under the name of the resource that looks for it.
+    has_same_name: bool,
+    /// Whether it has the key that the spec asks for.
+    has_same_key: bool,
+    /// Whether kflare had adopted it, rather than created it.
+    was_adopted: bool,
 }
 
-/// Reclaims the object that this owner holds under the member's name, or else the one that has the spec's key. `found`
-/// are the results of the lookup by key.
+/// Returns the step that takes the member's object back, if the registry shows one. `found` are the results of the lookup by
+/// key.
 pub(crate) fn reclaim(task: &ApplyTask<'_>, found: &[Value]) -> Result<Option<Step>, Hold> {
     let member = task.member;
     let Some(registry) = member.registry.as_deref() else { return Ok(None) };
     let candidates = found.iter().filter_map(|object| candidate(task, object));
-    let by_key = candidates.filter(|candidate| candidate.has_same_name || candidate.has_same_key).max();
-    let is_settled = by_key.as_ref().is_some_and(|candidate| candidate.has_same_name);
-    if !is_settled
-        && may_take_other_key(member)
-        && let Some(former) = former_object(task, registry)?
+    // The ID only makes the choice the same in every reconcile.
+    let best = candidates.max_by_key(|found| (found.has_same_name, found.has_same_key, found.id));
+    let taken = |candidate: &Candidate<'_>| take(member, candidate.id, candidate.was_adopted);
+
+    if let Some(candidate) = &best
+        && candidate.has_same_name
     {
-        return take_from_predecessor(registry, member, &former).map(Some);
+        return Ok(Some(taken(candidate)));
     }
-    Ok(by_key.map(|candidate| take(member, candidate.id, !candidate.is_created)))
+    if may_take_other_key(member)
+        && let Some(former) = choose_former_object(task, registry)?
+    {
+        return match unconfirmed_holder(registry, member, former.id) {
+            Some(holder) => wait_for(holder, registry, member, former.id).map(Some),
+            None => Ok(Some(taken(&former))),
+        };
+    }
+    match &best {
+        Some(candidate) if candidate.has_same_key => Ok(Some(taken(candidate))),
+        _ => Ok(None),
+    }
 }
 
 fn candidate<'c>(task: &ApplyTask<'_>, object: &'c Value) -> Option<Candidate<'c>> {
@@ -61,7 +78,7 @@ fn candidate<'c>(task: &ApplyTask<'_>, object: &'c Value) -> Option<Candidate<'c
     // A DNS record's key includes its target, which differs between the clusters of a pair.
     let has_same_key =
         full_key(member, object, &context.parents) == desired.key || is_at_peer(member, object);
-    Some(Candidate { has_same_name: held.has_same_name, has_same_key, id, is_created: held.is_created })
+    Some(Candidate { id, has_same_name: held.has_same_name, has_same_key, was_adopted: !held.is_created })
 }
 
 /// Returns false if the member names its object, only observes one, or may have created one already.
@@ -71,47 +88,72 @@ fn may_take_other_key(member: &Member) -> bool {
         && CreateIntent::of(&member.object).is_none()
 }
 
-/// Returns true if the registry's ID identifies the member's object whatever its key. The clusters of a pair give one Tunnel
-/// resource different tunnels.
-fn follows_id(member: &Member) -> bool {
-    member.kind.identity.renames && member.kind.name != TUNNEL_KIND
+/// Returns the one of the [`former_objects`] to take. Fails if lost clusters held several.
+fn choose_former_object<'t>(
+    task: &ApplyTask<'t>,
+    registry: &Registry,
+) -> Result<Option<Candidate<'t>>, Hold> {
+    let member = task.member;
+    let mut candidates = Vec::new();
+    for object in &member.progress.registry.former_objects {
+        if is_left_behind(member, object)
+            && let Some(candidate) = candidate(task, object)
+        {
+            // Its holder may yet answer, and then there are fewer to choose from.
+            if unconfirmed_holder(registry, member, candidate.id).is_some() {
+                return Ok(Some(candidate));
+            }
+            candidates.push(candidate);
+        }
+    }
+    if candidates.len() <= 1 {
+        return Ok(candidates.pop());
+    }
+    let ids: Vec<String> = candidates.iter().map(|candidate| candidate.id.to_owned()).collect();
+    let message = format!(
+        "lost clusters held different objects for this resource ({}); choose one with annotation {}, or forget the clusters \
+         whose objects you do not need",
+        listed(&ids),
+        names::ADOPT_ID
+    );
+    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::AdoptionAmbiguous, message) })
 }
 
-/// Returns true if this owner holds the object for this very resource, and an update can give it the spec's key.
-pub(crate) fn is_own_with_other_key(member: &Member, object: &Value, parents: &Parents<'_>) -> bool {
-    let held = member.kind.id_of(object).and_then(|id| reclaimable(member, id));
-    follows_id(member)
-        && held.is_some_and(|held| held.has_same_name)
-        && has_immutable_fields(member, object, parents)
+/// Returns a cluster that holds the object and is silent, but still has time to answer.
+fn unconfirmed_holder<'r>(registry: &'r Registry, member: &Member, id: &str) -> Option<&'r Cluster> {
+    registry.left_behind(lookup::object(registry, member, id))?.unconfirmed
 }
 
-/// Returns false if the spec differs from the object in a field that no edit could change.
-fn has_immutable_fields(member: &Member, object: &Value, parents: &Parents<'_>) -> bool {
-    let Ok(context) = reading_context(member) else { return false };
-    let Ok(desired) = context::desired(member, &context) else { return false };
-    let canonical = (member.kind.hooks.conversion.canonical)(object, parents);
-    let mut fields = member.kind.fields.iter().filter(|field| field.immutable && !field.wire.is_empty());
-    fields.all(|field| match (desired.canonical.pointer(field.wire), canonical.pointer(field.wire)) {
-        (Some(wanted), Some(live)) => wanted == live,
-        _ => true,
-    })
+/// Gives the silent holder of an object its time to answer.
+fn wait_for(holder: &Cluster, registry: &Registry, member: &Member, id: &str) -> Result<Step, Hold> {
+    // That time starts only once the holder can see a record of this cluster.
+    if registry.own().is_none() && !member.progress.registry.has_asked {
+        let entry = lookup::entry(registry, member, id).referring();
+        return Ok(Step::Registry(RegistryRequest { add: vec![entry], ..RegistryRequest::default() }));
+    }
+    if let Some(why) = registry.failure() {
+        let message = format!("{why}; an existing object is not taken until then");
+        return Err(Hold::new(Reason::RegistryUnavailable, message));
+    }
+    let message = format!(
+        "cluster {} holds the object {id}, and has up to five minutes to show that it still runs; if it does not, this resource \
+         takes that object, and otherwise it creates its own",
+        holder.name
+    );
+    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::Standby, message) })
 }
 
-/// Returns true if only predecessors hold the object, or peers that may prove to be predecessors.
-pub(crate) fn is_left_behind(member: &Member, object: &Value) -> bool {
-    let (Some(registry), Some(id)) = (member.registry.as_deref(), member.kind.id_of(object)) else {
-        return false;
-    };
-    registry.left_behind(lookup::object(registry, member, id)).is_some()
-}
-
-/// Returns the objects of a whole list that a predecessor held for the member. Usually the list is not looked at.
+/// Picks from a whole list the objects that a lost cluster held under the member's name. The list is consumed only if the
+/// registry has such an entry, which is rare.
 pub(crate) fn former_objects(member: &Member, list: impl Iterator<Item = Value>) -> Vec<Value> {
     let (Some(registry), Ok(context)) = (member.registry.as_deref(), reading_context(member)) else {
         return Vec::new();
     };
-    if !follows_id(member) || !registry.was_in_predecessor(&registry.entry(member.kind, &member.object.key()))
-    {
+    if !can_change_key(member) {
+        return Vec::new();
+    }
+    let own_entry = registry.entry(member.kind, &member.object.key());
+    if !registry.was_in_predecessor(&own_entry) {
         return Vec::new();
     }
     let is_former = |object: &Value| {
@@ -121,79 +163,59 @@ pub(crate) fn former_objects(member: &Member, list: impl Iterator<Item = Value>)
     list.filter(is_former).collect()
 }
 
-/// Returns the object that a predecessor held for the member under another key.
-fn former_object<'t>(task: &ApplyTask<'t>, registry: &Registry) -> Result<Option<Candidate<'t>>, Hold> {
-    let member = task.member;
-    let objects =
-        member.progress.registry.former_objects.iter().filter(|object| is_left_behind(member, object));
-    let mut candidates = Vec::from_iter(objects.filter_map(|object| candidate(task, object)));
-    // There may be fewer once every peer has had its time to answer.
-    let is_unconfirmed =
-        |candidate: &Candidate<'_>| unconfirmed_holder(registry, member, candidate.id).is_some();
-    if let Some(position) = candidates.iter().position(is_unconfirmed) {
-        return Ok(Some(candidates.swap_remove(position)));
-    }
-    if candidates.len() <= 1 {
-        return Ok(candidates.pop());
-    }
-    let message = format!(
-        "lost clusters held different objects for this resource ({}); choose one with annotation {}, or forget the clusters \
-         whose objects you do not need",
-        listed(&Vec::from_iter(candidates.iter().map(|candidate| candidate.id.to_owned()))),
-        names::ADOPT_ID
-    );
-    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::AdoptionAmbiguous, message) })
+/// Whether this owner holds the object under the member's name, and an update can give it the spec's key.
+pub(crate) fn is_own_with_other_key(member: &Member, object: &Value, parents: &Parents<'_>) -> bool {
+    let Some(id) = member.kind.id_of(object) else { return false };
+    let Some(held) = reclaimable(member, id) else { return false };
+    can_change_key(member) && held.has_same_name && immutable_fields_match(member, object, parents)
 }
 
-/// Returns the Warning for a new object beside one that a lost cluster held for an unknown resource, such as a second address
-/// of a name. The other is not taken over, because its own resource may still be applied later in the rebuild.
+/// Whether an object of the member's kind stays the same object under another key. A tunnel does not: the clusters of a pair
+/// give one Tunnel resource different tunnels.
+fn can_change_key(member: &Member) -> bool {
+    member.kind.identity.renames && member.kind.name != TUNNEL_KIND
+}
+
+/// Returns false if the spec differs from the object in a field that no update could change.
+fn immutable_fields_match(member: &Member, object: &Value, parents: &Parents<'_>) -> bool {
+    let Ok(context) = reading_context(member) else { return false };
+    let Ok(desired) = context::desired(member, &context) else { return false };
+    let live = (member.kind.hooks.conversion.canonical)(object, parents);
+    let mut immutable = member.kind.fields.iter().filter(|field| field.immutable && !field.wire.is_empty());
+    immutable.all(|field| match (desired.canonical.pointer(field.wire), live.pointer(field.wire)) {
+        (Some(wanted), Some(actual)) => wanted == actual,
+        _ => true,
+    })
+}
+
+/// Whether every cluster that holds the object is lost, or silent so far.
+pub(crate) fn is_left_behind(member: &Member, object: &Value) -> bool {
+    let (Some(registry), Some(id)) = (member.registry.as_deref(), member.kind.id_of(object)) else {
+        return false;
+    };
+    registry.left_behind(lookup::object(registry, member, id)).is_some()
+}
+
+/// Returns a Warning if the member has just created its object beside a similar one of a lost cluster, such as a second address
+/// of a name. That one was not taken, because its own resource may still be applied later in the rebuild.
 pub(crate) fn left_beside(snapshot: &Snapshot, member: &Member) -> Option<Event> {
     if !member.progress.create.done {
         return None;
     }
-    let (registry, desired) = (member.registry.as_deref()?, member.desired.get()?.as_ref().ok()?);
-    let is_unclaimed = |id: &&str| {
-        snapshot.other_holder(&member.id(), id).is_none()
-            && !registry.awaits_reclaim(&lookup::entry(registry, member, id))
-    };
-    let alike = member.found.seen()?.iter().filter(|object| {
-        is_left_behind(member, object)
-            && (member.kind.hooks.adoption.may_overwrite)(&desired.canonical, object)
-    });
-    let id = alike.filter_map(|object| member.kind.id_of(object)).find(is_unclaimed)?;
-    let note = format!(
-        "the object {id} has the same name and still exists, because a cluster that seems lost holds it; if this resource \
-         replaces it, delete it in the dashboard; `kflare clusters forget` lists all such objects"
-    );
-    Some(Event::warning(Reason::ObjectKept, &note))
-}
-
-fn unconfirmed_holder<'r>(registry: &'r Registry, member: &Member, id: &str) -> Option<&'r Cluster> {
-    registry.left_behind(lookup::object(registry, member, id))?.unconfirmed
-}
-
-/// Takes an object once its holders have proved to be predecessors.
-fn take_from_predecessor(
-    registry: &Registry,
-    member: &Member,
-    candidate: &Candidate<'_>,
-) -> Result<Step, Hold> {
-    let Some(peer) = unconfirmed_holder(registry, member, candidate.id) else {
-        return Ok(take(member, candidate.id, !candidate.is_created));
-    };
-    // The peer's time to answer starts only once it can see a record of this cluster.
-    if registry.own().is_none() && !member.progress.registry.has_asked {
-        let entry = lookup::entry(registry, member, candidate.id).referring();
-        return Ok(Step::Registry(RegistryRequest { add: vec![entry], ..RegistryRequest::default() }));
+    let registry = member.registry.as_deref()?;
+    let desired = member.desired.get()?.as_ref().ok()?;
+    for object in member.found.seen()? {
+        let Some(id) = member.kind.id_of(object) else { continue };
+        let is_similar = (member.kind.hooks.adoption.may_overwrite)(&desired.canonical, object);
+        let is_wanted = snapshot.other_holder(&member.id(), id).is_some()
+            || registry.awaits_reclaim(&lookup::entry(registry, member, id));
+        if is_similar && !is_wanted && is_left_behind(member, object) {
+            let note = format!(
+                "the object {id} has the same name and still exists, because a cluster that seems lost holds it; if this resource \
+                 replaces it, delete it in the dashboard; `kflare clusters forget` lists all such objects"
+            );
+            return Some(Event::warning(Reason::ObjectKept, &note));
+        }
     }
-    if let Some(why) = registry.failure() {
-        let message = format!("{why}; an existing object is not taken until then");
-        return Err(Hold::new(Reason::RegistryUnavailable, message));
-    }
-    let message = format!(
-        "cluster {} holds the object {}, and has up to five minutes to show that it still runs; if it does not, this resource \
-         takes that object, and otherwise it creates its own",
-        peer.name, candidate.id
-    );
-    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::Standby, message) })
+    None
 }

@@ -1,7 +1,10 @@
 //! Creates, changes and deletes the AccessApplications that routes ask for with `kflare.dev/login`.
 //!
-//! This unit writes only to Kubernetes. Each application is then reconciled like any other, which is also where the rights
-//! of its namespace and the applications in Cloudflare are checked. Until it has an audience tag, its routes return 503.
+//! A reconcile plans all writes and warnings at its start (`decide`), and then sends the writes one by one. It writes only to
+//! Kubernetes.
+//!
+//! Each application is then reconciled like any other, which is also where the rights of its namespace and the applications in
+//! Cloudflare are checked. Until it has an audience tag, its routes return 503.
 
 mod decide;
 mod new;
@@ -11,6 +14,7 @@ mod spec;
 mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::mem;
 
 use cf_api::budget::Class;
 use kinds::names::login_host;
@@ -38,26 +42,32 @@ struct ApplicationWrite {
     routes: Vec<RouteKey>,
 }
 
+/// One reconcile of all logins.
 #[derive(Default)]
 pub(super) struct Logins {
+    /// The writes that are still to be sent.
     writes: VecDeque<ApplicationWrite>,
+    /// The warnings for each route.
     notices: BTreeMap<RouteKey, Vec<Notice>>,
-    /// The zones to list, each with the change counter that the list must have seen.
+    /// The zones in which a login waits for another tool's record, each with the change counter that its list must have seen.
     zones: BTreeMap<String, u64>,
     /// The routes for whose sake a login is refused.
     open_sites: BTreeSet<(Key, RouteKey)>,
     /// When to reconcile again without an event.
     due: Option<Moment>,
-    /// The change counter of the routes that the writes were planned for.
-    routes_changed: u64,
+    /// The index's change counter when the writes were planned.
+    planned_at: u64,
+    /// The last write that failed. It is reported once the others are sent.
     failure: Option<ReconcileError>,
 }
 
 impl Logins {
+    /// Plans the writes and warnings for all routes.
     pub(super) fn begin(cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let (false, Some(view)) = (cx.index.settings().config.observes_only, cx.index.view()) else {
+        if cx.index.settings().config.observes_only {
             return end(NextCheck::Wait);
-        };
+        }
+        let Some(view) = cx.index.view() else { return end(NextCheck::Wait) };
         cx.index.forget_known_logins();
         let mut planner = Planner::new(cx, &view);
         for (key, routes) in cx.index.login_routes(&view) {
@@ -67,27 +77,29 @@ impl Logins {
         for (route, warning) in &view.unmet_logins {
             logins.warn(route, warning.clone());
         }
-        cx.index.memory_mut().logins.unneeded_since = unneeded_since;
-        cx.index.memory_mut().logins.open_sites = std::mem::take(&mut logins.open_sites);
-        logins.ask_zones(cx);
-        Ok(Self { routes_changed: cx.index.objects_changed(), ..logins })
+        let memory = &mut cx.index.memory_mut().logins;
+        memory.unneeded_since = unneeded_since;
+        memory.open_sites = mem::take(&mut logins.open_sites);
+        logins.queue_zones(cx);
+        logins.planned_at = cx.index.objects_changed();
+        Ok(logins)
     }
 
-    /// Has the zones listed in which a login waits for another tool's record, because no event shows that.
-    fn ask_zones(&mut self, cx: &mut UnitContext<'_>) {
-        let mut before = std::mem::take(&mut cx.index.memory_mut().logins.asked_zones);
-        for (zone, since) in std::mem::take(&mut self.zones) {
-            let asked = match before.remove(&zone) {
-                Some((counter, at)) if counter >= since && cx.now < at + FOREIGN_RECORD_RECHECK => {
+    /// Has each of `zones` listed now and then, because no event shows that another tool has changed a record.
+    fn queue_zones(&mut self, cx: &mut UnitContext<'_>) {
+        let earlier = mem::take(&mut cx.index.memory_mut().logins.asked_zones);
+        for (zone, needed_counter) in mem::take(&mut self.zones) {
+            let (counter, queued_at) = match earlier.get(&zone) {
+                Some(&(counter, at)) if counter >= needed_counter && cx.now < at + FOREIGN_RECORD_RECHECK => {
                     (counter, at)
                 }
                 _ => {
                     cx.wakes.push(Projection::HostRecords.member(Key::new("", &zone)));
-                    (since, cx.now)
+                    (needed_counter, cx.now)
                 }
             };
-            self.recheck_at(asked.1 + FOREIGN_RECORD_RECHECK);
-            cx.index.memory_mut().logins.asked_zones.insert(zone, asked);
+            self.recheck_at(queued_at + FOREIGN_RECORD_RECHECK);
+            cx.index.memory_mut().logins.asked_zones.insert(zone, (counter, queued_at));
         }
     }
 
@@ -102,6 +114,7 @@ impl Logins {
         }
     }
 
+    /// Warns that a host returns 503.
     fn close(&mut self, route: &RouteKey, host: &str, why: &str) {
         self.warn(route, closed(host, why));
     }
@@ -109,6 +122,57 @@ impl Logins {
     /// Warns of something that does not keep a login from working.
     fn advise(&mut self, route: &RouteKey, host: &str, text: String) {
         self.warn(route, advice(host, text));
+    }
+
+    /// Stores the warnings, wakes the routes whose warnings have changed, and says when to reconcile again.
+    fn finish(&mut self, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
+        let notices = mem::take(&mut self.notices);
+        let changed_routes = changed(&cx.index.memory().logins.notices, &notices);
+        cx.wakes.extend(changed_routes.iter().filter_map(member_of));
+        cx.index.memory_mut().logins.notices = notices;
+        if let Some(failure) = self.failure.take() {
+            return Err(failure.into());
+        }
+        match self.due {
+            Some(due) if due <= cx.now => Ok(NextCheck::Now(Class::User)),
+            Some(due) => Ok(NextCheck::After(due.saturating_sub(cx.now), Class::Retry)),
+            None => Ok(NextCheck::Resync),
+        }
+    }
+
+    /// Remembers a create or a delete that the watch has yet to show, so that the next reconcile does not repeat it.
+    fn await_watch(&mut self, key: Key, cx: &mut UnitContext<'_>) {
+        cx.index.memory_mut().logins.unseen_writes.insert(key, cx.now);
+        self.recheck_at(cx.now + LOGIN_WRITE_SHOWS_WITHIN);
+    }
+
+    /// Handles a create that has met an application of the same name, which the watch does not show.
+    fn create_conflicted(&mut self, write: ApplicationWrite, cx: &mut UnitContext<'_>) {
+        let ApplicationWrite { key, routes, .. } = write;
+        let has_waited = cx.index.memory().logins.unseen_writes.contains_key(&key);
+        if !has_waited {
+            return self.await_watch(key, cx);
+        }
+        let why = format!("{APPLICATION_KIND} {key} exists, but this operator does not watch it; delete it");
+        for route in &routes {
+            self.close(route, &key.name, &why);
+        }
+        self.failure = Some(ReconcileError::fault(why));
+    }
+
+    /// Warns the routes of a write that the API server has refused.
+    fn refused(&mut self, write: &ApplicationWrite, failure: ReconcileError) {
+        let host = login_host(&write.key.name);
+        // A host still works with an outdated login, and without the bypass for its public paths.
+        let lacks_login = write.verb == Verb::Create && host == write.key.name.as_str();
+        for route in &write.routes {
+            if lacks_login {
+                self.close(route, host, &format!("kflare {}", failure.message));
+            } else {
+                self.advise(route, host, format!("the login stays as it is: {}", failure.message));
+            }
+        }
+        self.failure = Some(failure);
     }
 }
 
@@ -127,74 +191,54 @@ fn paused(host: &str, why: &str) -> Notice {
     Notice::OfSource(Severity::Blocking, Reason::Paused, text, Box::new(finding))
 }
 
+/// Whether the watch already shows that the application exists or, for a delete, that it is going.
+fn is_shown(write: &ApplicationWrite, cx: &UnitContext<'_>) -> bool {
+    let applications = cx.index.topology().applications.as_ref();
+    let Some(application) = applications.and_then(|all| all.get(&write.key)) else {
+        return write.verb == Verb::Delete;
+    };
+    write.verb != Verb::Delete || application.created.as_ref().is_none_or(|created| created.is_deleting)
+}
+
 impl Unit for Logins {
     fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        while let Some(ApplicationWrite { verb, key, body, .. }) = self.writes.front_mut() {
-            // A route that has arrived meanwhile may need the application.
-            if *verb != Verb::Delete || self.routes_changed == cx.index.objects_changed() {
-                return send(acts::write_application(&seen.member, *verb, key.clone(), body.take()));
+        let is_plan_outdated = self.planned_at != cx.index.objects_changed();
+        while let Some(write) = self.writes.front_mut() {
+            // A route that has arrived meanwhile may need the application, so its deletion is planned again.
+            if write.verb == Verb::Delete && is_plan_outdated {
+                self.writes.pop_front();
+                self.recheck_at(cx.now);
+                continue;
             }
-            self.writes.pop_front();
-            self.recheck_at(cx.now);
+            return send(acts::write_application(
+                &seen.member,
+                write.verb,
+                write.key.clone(),
+                write.body.take(),
+            ));
         }
-        let notices = std::mem::take(&mut self.notices);
-        cx.wakes.extend(changed(&cx.index.memory().logins.notices, &notices).iter().filter_map(member_of));
-        cx.index.memory_mut().logins.notices = notices;
-        match (self.failure.take(), self.due) {
-            (Some(failure), _) => Err(failure.into()),
-            (None, Some(due)) if due <= cx.now => Ok(NextCheck::Now(Class::User)),
-            (None, Some(due)) => Ok(NextCheck::After(due.saturating_sub(cx.now), Class::Retry)),
-            (None, None) => Ok(NextCheck::Resync),
-        }
+        self.finish(cx)
     }
 
-    /// A write that fails, for example at a namespace's quota, does not hold up the others.
+    /// A write that is refused, for example at a namespace's quota, does not hold up the others.
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let Some(ApplicationWrite { verb, key, routes, .. }) = self.writes.pop_front() else { return Ok(()) };
-        let applications = cx.index.topology().applications.as_ref();
-        let is_shown = match (verb, applications.and_then(|all| all.get(&key))) {
-            (Verb::Delete, shown) => {
-                shown.and_then(|shown| shown.created.as_ref()).is_none_or(|created| created.is_deleting)
-            }
-            (_, shown) => shown.is_some(),
-        };
-        let unseen = &mut cx.index.memory_mut().logins.unseen_writes;
-        match (verb, &outcome) {
-            (Verb::Create | Verb::Patch, Outcome::Done(_)) | (Verb::Delete, Outcome::Gone) if is_shown => {}
+        let Some(write) = self.writes.pop_front() else { return Ok(()) };
+        let is_shown = is_shown(&write, cx);
+        let failure = |key: &Key| seen.failed(&outcome, &format!("write {APPLICATION_KIND} {key}"));
+        match (write.verb, &outcome) {
+            // A delete that has worked answers `Gone`.
             (Verb::Create, Outcome::Done(_)) | (Verb::Delete, Outcome::Gone) => {
-                unseen.insert(key, cx.now);
-                self.recheck_at(cx.now + LOGIN_WRITE_SHOWS_WITHIN);
-            }
-            (Verb::Create, Outcome::Stale) if !is_shown && unseen.contains_key(&key) => {
-                let why = format!(
-                    "{APPLICATION_KIND} {key} exists, but this operator does not watch it; delete it"
-                );
-                routes.iter().for_each(|route| self.close(route, &key.name, &why));
-                self.failure = Some(ReconcileError::fault(why));
-            }
-            (Verb::Create, Outcome::Stale) if !is_shown => {
-                unseen.insert(key, cx.now);
-                self.recheck_at(cx.now + LOGIN_WRITE_SHOWS_WITHIN);
-            }
-            (_, Outcome::Stale) | (Verb::Patch, Outcome::Gone) => self.recheck_at(cx.now + CATCH_UP_DELAY),
-            (_, Outcome::NotSent(_) | Outcome::Unknown(_)) => {
-                return Err(seen.failed(&outcome, &format!("write {APPLICATION_KIND} {key}")).into());
-            }
-            _ => {
-                let failure = seen.failed(&outcome, &format!("write {APPLICATION_KIND} {key}"));
-                let host = login_host(&key.name);
-                for route in &routes {
-                    match verb {
-                        Verb::Create if host == key.name.as_str() => {
-                            self.close(route, host, &format!("kflare {}", failure.message))
-                        }
-                        _ => {
-                            self.advise(route, host, format!("the login stays as it is: {}", failure.message))
-                        }
-                    }
+                if !is_shown {
+                    self.await_watch(write.key, cx);
                 }
-                self.failure = Some(failure);
             }
+            (Verb::Patch, Outcome::Done(_)) if is_shown => {}
+            (Verb::Create, Outcome::Stale) if !is_shown => self.create_conflicted(write, cx),
+            // The write was planned from an outdated copy.
+            (_, Outcome::Stale) | (Verb::Patch, Outcome::Gone) => self.recheck_at(cx.now + CATCH_UP_DELAY),
+            // The API server does not answer, so the other writes would fail too.
+            (_, Outcome::NotSent(_) | Outcome::Unknown(_)) => return Err(failure(&write.key).into()),
+            _ => self.refused(&write, failure(&write.key)),
         }
         Ok(())
     }

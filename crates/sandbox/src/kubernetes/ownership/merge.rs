@@ -1,120 +1,130 @@
 //! The merge step of server-side apply: sets the fields of the applied configuration and keeps all other stored fields.
 //!
-//! `change` removes the fields that the field manager applied earlier and has stopped applying.
+//! The schema decides how deep a merge goes. Maps merge by name, lists with keys merge by key ([`KeyedMerge`]), and anything
+//! atomic is replaced as a whole. `change` then removes the fields that the field manager has stopped applying.
+//!
+//! An error begins with the path to the value that could not be merged, such as `.spec.ports`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use serde_json::{Map, Value};
 
 use super::element::Element;
 use super::schema::{Kind, Schema};
 
-/// `live` with what `applied` sets.
+/// Returns `live` with what `applied` sets.
 pub(crate) fn merge(schema: Schema<'_>, live: &Value, applied: &Value) -> Result<Value, String> {
-    Ok(values(schema, Some(live), Some(applied))?.unwrap_or(Value::Null))
-}
-
-fn values(
-    schema: Schema<'_>,
-    live: Option<&Value>,
-    applied: Option<&Value>,
-) -> Result<Option<Value>, String> {
-    let Some(applied) = applied else { return Ok(live.cloned()) };
     let kind = schema.kind(applied);
-    let is_empty = |value: Option<&Value>| match value {
-        Some(Value::Object(entries)) => entries.is_empty(),
-        Some(Value::Array(items)) => items.is_empty(),
-        _ => true,
-    };
-    let other = live.is_some_and(|live| !live.is_null() && schema.kind(live) != kind);
-    if schema.is_atomic(kind) || other || (is_empty(live) && is_empty(Some(applied))) {
-        return Ok(Some(applied.clone()));
+    let changes_kind = !live.is_null() && schema.kind(live) != kind;
+    if schema.is_atomic(kind) || changes_kind || (has_no_members(live) && has_no_members(applied)) {
+        return Ok(applied.clone());
     }
     match kind {
-        Kind::Scalar => Ok(Some(applied.clone())),
-        Kind::Map => entries(schema, live.and_then(Value::as_object), applied.as_object()).map(Some),
-        Kind::List => {
-            let none = Vec::new();
-            let live = live.and_then(Value::as_array).unwrap_or(&none);
-            let applied = applied.as_array().unwrap_or(&none);
-            items(schema, live, applied).map(Value::Array).map(Some)
-        }
+        Kind::Scalar => Ok(applied.clone()),
+        Kind::Map => merge_maps(schema, live, applied).map(Value::Object),
+        Kind::List => KeyedMerge::new(schema, items(live), items(applied))?.run().map(Value::Array),
     }
 }
 
-fn entries(
-    schema: Schema<'_>,
-    live: Option<&Map<String, Value>>,
-    applied: Option<&Map<String, Value>>,
-) -> Result<Value, String> {
-    let mut merged = live.cloned().unwrap_or_default();
-    for (name, value) in applied.into_iter().flatten() {
-        let before = live.and_then(|live| live.get(name));
-        let next = schema.member(name).schema().unwrap_or(Schema::Deduced);
-        if let Some(value) = values(next, before, Some(value)).map_err(|why| format!(".{name}{why}"))? {
-            merged.insert(name.clone(), value);
-        }
+fn has_no_members(value: &Value) -> bool {
+    match value {
+        Value::Object(entries) => entries.is_empty(),
+        Value::Array(items) => items.is_empty(),
+        _ => true,
     }
-    Ok(Value::Object(merged))
 }
 
-/// A list whose items have keys: those of the stored list stay where they are, those of the applied one come in its
-/// order, and what both have is merged.
-fn items(schema: Schema<'_>, live: &[Value], applied: &[Value]) -> Result<Vec<Value>, String> {
-    let step =
-        |index: usize, item: &Value| schema.element(item).map_err(|why| format!(": element {index}: {why}"));
-    let ours: Vec<Element> =
-        live.iter().enumerate().map(|(index, item)| step(index, item)).collect::<Result<_, _>>()?;
-    let theirs: Vec<Element> =
-        applied.iter().enumerate().map(|(index, item)| step(index, item)).collect::<Result<_, _>>()?;
-    let mut live_at: BTreeMap<&Element, Option<&Value>> = BTreeMap::new();
-    for (element, item) in ours.iter().zip(live) {
-        // An item that occurs twice is not merged with either.
-        live_at.entry(element).and_modify(|known| *known = None).or_insert(Some(item));
+fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn merge_maps(schema: Schema<'_>, live: &Value, applied: &Value) -> Result<Map<String, Value>, String> {
+    let mut merged = live.as_object().cloned().unwrap_or_default();
+    for (name, value) in applied.as_object().into_iter().flatten() {
+        let member_schema = schema.member(name).schema().unwrap_or(Schema::Deduced);
+        let value = merge(member_schema, &live[name], value).map_err(|why| format!(".{name}{why}"))?;
+        merged.insert(name.clone(), value);
     }
-    let applied_at: BTreeMap<&Element, &Value> = theirs.iter().zip(applied).collect();
-    let merged = |element: &Element| {
-        let before = live_at.get(element).copied().flatten();
-        values(schema.item(), before, applied_at.get(element).copied())
-            .map_err(|why| format!("{element}{why}"))
-    };
-    let mut shared = theirs.iter().filter(|element| live_at.contains_key(element));
-    let mut next_shared = shared.next();
-    let mut done: BTreeSet<&Element> = BTreeSet::new();
-    let mut out = Vec::new();
-    let (mut left, mut right) = (0, 0);
-    while left < ours.len() || right < theirs.len() {
-        if let (Some(our), Some(their)) = (ours.get(left), theirs.get(right)) {
-            if our == their {
-                done.insert(our);
-                out.extend(merged(our)?);
-                (left, right) = (left + 1, right + 1);
-                next_shared = shared.next();
-                continue;
-            }
-            if applied_at.contains_key(our) && next_shared.is_some_and(|next| next != our) {
-                left += 1;
-                continue;
-            }
+    Ok(merged)
+}
+
+/// The merge of two lists whose items have keys, such as containers by name.
+///
+/// The applied items come in the applied order. An item that only the stored list has keeps its place among them as far as
+/// possible: stored `a x b` and applied `a b c` give `a x b c`.
+struct KeyedMerge<'a> {
+    schema: Schema<'a>,
+    /// The items that have not been handled yet, each after its key.
+    live: VecDeque<(Element, &'a Value)>,
+    applied: VecDeque<(Element, &'a Value)>,
+    /// What each key has in the stored list. That is null if the key occurs twice, so that neither item is merged.
+    live_by_key: BTreeMap<Element, &'a Value>,
+    applied_by_key: BTreeMap<Element, &'a Value>,
+    /// The keys of both lists that are yet to come, in the applied order.
+    shared: VecDeque<Element>,
+    /// The applied keys that are in `merged`.
+    done: BTreeSet<Element>,
+    merged: Vec<Value>,
+}
+
+impl<'a> KeyedMerge<'a> {
+    fn new(schema: Schema<'a>, live: &'a [Value], applied: &'a [Value]) -> Result<Self, String> {
+        let (live, applied) = (with_keys(schema, live)?, with_keys(schema, applied)?);
+        let mut live_by_key = BTreeMap::new();
+        for (key, item) in &live {
+            let is_repeated = live_by_key.contains_key(key);
+            live_by_key.insert(key.clone(), if is_repeated { &Value::Null } else { *item });
         }
-        if let Some(our) = ours.get(left) {
-            if !applied_at.contains_key(our) {
-                out.extend(live.get(left).cloned());
-                left += 1;
-                continue;
-            }
-            if done.contains(our) {
-                left += 1;
-            }
-        }
-        if let Some(their) = theirs.get(right) {
-            done.insert(their);
-            out.extend(merged(their)?);
-            right += 1;
-            if next_shared == Some(their) {
-                next_shared = shared.next();
-            }
-        }
+        let applied_by_key = applied.iter().cloned().collect();
+        let applied_keys = applied.iter().map(|(key, _)| key.clone());
+        let shared = applied_keys.filter(|key| live_by_key.contains_key(key)).collect();
+        let (done, merged) = (BTreeSet::new(), Vec::new());
+        Ok(Self { schema, live, applied, live_by_key, applied_by_key, shared, done, merged })
     }
-    Ok(out)
+
+    fn run(mut self) -> Result<Vec<Value>, String> {
+        while let Some((key, item)) = self.live.front().cloned() {
+            if !self.applied_by_key.contains_key(&key) {
+                self.merged.push(item.clone());
+                self.live.pop_front();
+            } else if self.applied.front().is_some_and(|(next, _)| *next == key) {
+                self.live.pop_front();
+                self.take_applied()?;
+            } else if self.shared.front().is_some_and(|next| *next != key) {
+                // The applied list has this item at another place, and brings it there.
+                self.live.pop_front();
+            } else {
+                if self.done.contains(&key) {
+                    self.live.pop_front();
+                }
+                self.take_applied()?;
+            }
+        }
+        while !self.applied.is_empty() {
+            self.take_applied()?;
+        }
+        Ok(self.merged)
+    }
+
+    /// Adds the next applied item, merged with the stored one of the same key.
+    fn take_applied(&mut self) -> Result<(), String> {
+        let Some((key, _)) = self.applied.pop_front() else { return Ok(()) };
+        let live = self.live_by_key.get(&key).copied().unwrap_or(&Value::Null);
+        let item = merge(self.schema.item(), live, self.applied_by_key[&key]);
+        self.merged.push(item.map_err(|why| format!("{key}{why}"))?);
+        if self.shared.front() == Some(&key) {
+            self.shared.pop_front();
+        }
+        self.done.insert(key);
+        Ok(())
+    }
+}
+
+fn with_keys<'a>(schema: Schema<'_>, items: &'a [Value]) -> Result<VecDeque<(Element, &'a Value)>, String> {
+    let mut keyed = VecDeque::new();
+    for (index, item) in items.iter().enumerate() {
+        let key = schema.element(item).map_err(|why| format!(": element {index}: {why}"))?;
+        keyed.push_back((key, item));
+    }
+    Ok(keyed)
 }
