@@ -17,7 +17,7 @@ use crate::{Lookup, Member, applied_list, hosts, policy, rollback};
 
 /// Fails if the member references a resource that this operator does not watch.
 pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
-    let Some(other) = &member.unwatched else { return Ok(()) };
+    let Some(other) = &member.related.unwatched else { return Ok(()) };
     let token = if other.key.namespace.is_empty() { ", or its token Secret," } else { "" };
     let message = format!(
         "{other}{token} is outside this operator's --watch-namespaces or --watch-selector; bring both into the scope \
@@ -61,8 +61,8 @@ pub fn depends_on_object(member: &Member) -> bool {
 /// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.
 pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), Hold> {
     let (namespace, labels) = match parent_namespace(member) {
-        Some(namespace) => (namespace, &member.parent_namespace),
-        None => (member.object.metadata.namespace.as_str(), &member.namespace),
+        Some(namespace) => (namespace, &member.related.parent_namespace),
+        None => (member.object.metadata.namespace.as_str(), &member.related.namespace),
     };
     let selection = &account.spec[ALLOWED_NAMESPACES];
     if selection.is_null() || namespace.is_empty() || includes(selection, namespace, labels)? {
@@ -155,7 +155,7 @@ pub fn parent_namespace(member: &Member) -> Option<&str> {
 pub fn is_refused(member: &Member) -> bool {
     // An object that belongs to the account does not pass to whoever adopts its zone later.
     let is_peer = member.kind.hosts.is_some()
-        && member.account.found().is_some_and(|account| ensure_listed(member, account).is_ok());
+        && member.related.account.found().is_some_and(|account| ensure_listed(member, account).is_ok());
     !(is_peer && has_managed(member.kind, &member.object))
         && ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
 }
@@ -180,11 +180,11 @@ pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<()
         return Ok(());
     };
     let (Some(field), Some(Lookup::Found(parent))) =
-        (reference.grants, member.references.get(reference.field))
+        (reference.grants, member.related.references.get(reference.field))
     else {
         return Ok(());
     };
-    let zone = GrantingZone { resource: parent, account: member.account.found(), field };
+    let zone = GrantingZone { resource: parent, account: member.related.account.found(), field };
     let host_of = |object| (member.kind.hooks.tenancy.host)(object, parent);
     let host = host_of(object);
     match host.as_deref() {
@@ -201,7 +201,7 @@ pub(super) fn is_insider(member: &Member, account: Option<&Arc<Resource>>) -> Re
         None => Ok(false),
         Some(_) if member.settings.trusted.is_tenant(namespace) => Ok(false),
         Some(account) if !has_tenants(account) => Ok(true),
-        Some(account) => includes(&account.spec[ALLOWED_NAMESPACES], namespace, &member.namespace),
+        Some(account) => includes(&account.spec[ALLOWED_NAMESPACES], namespace, &member.related.namespace),
     }
 }
 
@@ -215,7 +215,8 @@ pub(super) fn is_open_to<'m>(
     is_in: impl Fn(&'m Value) -> bool,
 ) -> Result<bool, Hold> {
     let is_boundary = !grants.is_null() && account.is_some_and(|account| !has_tenants(account));
-    let is_added = || !member.object.is_deleting() && member.live.seen().is_some_and(|live| !is_in(live));
+    let is_added =
+        || !member.object.is_deleting() && member.cloudflare.live.seen().is_some_and(|live| !is_in(live));
     if is_boundary && (member.recorded_id().is_none() || is_added()) {
         return Ok(false);
     }
@@ -239,7 +240,11 @@ impl GrantingZone<'_> {
                 .iter()
                 .filter_map(Value::as_str)
                 .any(|name| covers(&canonical(name), host))
-                && includes(&grant["namespaces"], &member.object.metadata.namespace, &member.namespace)?
+                && includes(
+                    &grant["namespaces"],
+                    &member.object.metadata.namespace,
+                    &member.related.namespace,
+                )?
             {
                 return Ok(true);
             }

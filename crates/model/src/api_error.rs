@@ -175,15 +175,16 @@ pub fn is_transient(member: &Member, error: &ApiError) -> bool {
 
 /// Names the CloudflareAccount and the Secret that provide the member's token, for messages.
 pub fn credentials(member: &Member) -> String {
-    let account = member.account.found().map(|account| account.metadata.name.clone()).unwrap_or_default();
-    let secret = match &member.credential {
+    let account =
+        member.related.account.found().map(|account| account.metadata.name.clone()).unwrap_or_default();
+    let secret = match &member.token.credential {
         Credential::Usable(cred) if *cred == crate::CredId::of_caller() => {
             return format!("CloudflareAccount {account} ({cred})");
         }
         Credential::Usable(cred) => cred.to_string(),
         _ => String::new(),
     };
-    let placeholder = if member.has_placeholder {
+    let placeholder = if member.token.has_placeholder {
         ", which still holds the placeholder token from the samples: replace it with your Cloudflare API token"
     } else {
         ""
@@ -257,7 +258,7 @@ fn message(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> String 
         let _ = write!(message, " with the token of {}", credentials(member));
         if let Some(permission) = tried.needs.filter(|_| error.may_lack_permission()) {
             // The operator's token goes on to write, but that of a command's caller never does.
-            let is_of_caller = member.credential == Credential::Usable(crate::CredId::of_caller());
+            let is_of_caller = member.token.credential == Credential::Usable(crate::CredId::of_caller());
             let permission = if is_of_caller && tried.call == Some(Call::Read) {
                 permission.for_reads()
             } else {

@@ -15,12 +15,12 @@ fn name(rule: &Member) -> Option<&str> {
 }
 
 fn account(member: &Member) -> Option<&str> {
-    account_id(member.account.found()?)
+    account_id(member.related.account.found()?)
 }
 
 /// The resources that describe the rule's list, in any namespace.
 fn resources(rule: &Member) -> impl Iterator<Item = &Member> {
-    rule.lists.iter().map(|list| &**list).filter(move |list| {
+    rule.related.lists.iter().map(|list| &**list).filter(move |list| {
         rule.kind.applies(list.kind)
             && account(list) == account(rule)
             && list.kind.lists(&list.object).first().map(String::as_str) == name(rule)
@@ -46,7 +46,7 @@ pub(crate) fn is_own(rule: &Member) -> bool {
 
 /// Whether the rule's list was admitted through the rule's own CloudflareAccount. Another one can have the same ID.
 pub(crate) fn lends_account(rule: &Member) -> bool {
-    let key = |member: &Member| member.account.found().map(|account| account.key());
+    let key = |member: &Member| member.related.account.found().map(|account| account.key());
     admitted(rule).any(|list| key(list) == key(rule))
 }
 
@@ -56,7 +56,7 @@ fn admitted(rule: &Member) -> impl Iterator<Item = &Member> {
 
 /// Fails unless the member may use the list in its spec, if it names one.
 pub(crate) fn ensure_admitted(rule: &Member) -> Result<(), Hold> {
-    let Some((name, account)) = name(rule).zip(rule.account.found()) else { return Ok(()) };
+    let Some((name, account)) = name(rule).zip(rule.related.account.found()) else { return Ok(()) };
     // An expression runs for the requests of every zone, and can use any list of the account.
     if !rule.object.spec["expression"].is_null() {
         access::ensure_listed(rule, account).map_err(|hold| Hold {
@@ -89,7 +89,10 @@ pub fn ensure_ready(rule: &Member, wanted: &Value) -> Result<(), Hold> {
     let has_effect =
         |live: &Value| ["enabled", "expression", "action_parameters"].iter().all(|it| live[it] == wanted[it]);
     let is_ready = |list: &Member| list.object.has_reason(list.kind.ready);
-    if policy::is_observed(rule) || rule.live.seen().is_some_and(has_effect) || own(rule).any(is_ready) {
+    if policy::is_observed(rule)
+        || rule.cloudflare.live.seen().is_some_and(has_effect)
+        || own(rule).any(is_ready)
+    {
         return Ok(());
     }
     own(rule).next().map(not_ready).map_or(Ok(()), Err)

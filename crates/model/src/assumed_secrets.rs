@@ -38,7 +38,9 @@ impl Member {
         }
         let mut replaced = Vec::new();
         for (key, mut data) in secrets {
-            let Some(input) = self.inputs.get_mut(&(Source::Secret, key.name.to_string())) else { continue };
+            let Some(input) = self.stored.inputs.get_mut(&(Source::Secret, key.name.to_string())) else {
+                continue;
+            };
             data.assumed = Some(self.object.status[APPLIED].clone());
             data.metadata.labels.insert(names::PUBLISH_IN_DNS.to_owned(), "true".to_owned());
             *input = Lookup::Found(Arc::new(data));

@@ -44,11 +44,11 @@ pub fn ensure_in_place(
 ) -> Result<(), Hold> {
     let hooks = &member.kind.hooks;
     let Some((kind, reason)) = member.kind.after else { return Ok(()) };
-    if member.awaited.is_empty() || policy::is_observed(member) {
+    if member.related.awaited.is_empty() || policy::is_observed(member) {
         return Ok(());
     }
     let live = if live.is_null() { Value::Null } else { (hooks.conversion.canonical)(live, parents) };
-    for other in member.awaited.iter() {
+    for other in member.related.awaited.iter() {
         if let Some(why) = (hooks.exposure.waits)(wanted, &live, &other.object)
             && counts(member, other)
         {

@@ -57,7 +57,7 @@ impl<'m> Context<'m> {
         let routes = &member.kind.routes;
         let zone = routes.zone.and_then(|zone| {
             let reference = member.kind.references.iter().find(|it| it.field == zone.reference)?;
-            Some((routes, external_id(reference, member.references.get(zone.reference)?.found()?)?))
+            Some((routes, external_id(reference, member.related.references.get(zone.reference)?.found()?)?))
         });
         Self { cred, account, parent, parents, headers, zone, unresolved: BTreeMap::new() }
     }
@@ -119,7 +119,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     allowed(member, account)?;
     access::ensure_secrets_allowed(member, account)?;
     namesakes::ensure_not_foreign(member, account)?;
-    Ok(Context { unresolved, ..Context::new(member, usable(&member.credential)?, account, parents) })
+    Ok(Context { unresolved, ..Context::new(member, usable(&member.token.credential)?, account, parents) })
 }
 
 /// Returns the target of a reference with its path, or the reason why it cannot be used yet.
@@ -183,7 +183,8 @@ fn is_tolerated(reference: &Reference, resource: &Resource) -> bool {
 /// Fails if another namespace manages the object of a referenced resource. One that observed the object earlier stays
 /// Ready until its next check, or for as long as it is paused.
 fn ensure_not_taken(member: &Member, reference: &Reference, resource: &Resource) -> Result<(), Hold> {
-    let manager = external_id(reference, resource).and_then(|id| holder(member.bound_claims.get(id)?));
+    let manager =
+        external_id(reference, resource).and_then(|id| holder(member.related.bound_claims.get(id)?));
     let Some(manager) = manager.filter(|it| it.key.namespace != resource.metadata.namespace) else {
         return Ok(());
     };
@@ -209,7 +210,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
     }
     let mut parents = Parents::new();
     for reference in member.kind.references.iter().filter(|reference| reference.parent) {
-        match member.references.get(reference.field) {
+        match member.related.references.get(reference.field) {
             Some(Lookup::Found(resource)) => {
                 if external_id(reference, resource).is_none() {
                     // A parent that never had a Cloudflare object has no children there. A parent that lost its
@@ -229,7 +230,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
             other => return Teardown::Held(unread(reference, other)),
         }
     }
-    let account = match &member.account {
+    let account = match &member.related.account {
         Lookup::Found(account) => account,
         Lookup::Missing => return Teardown::ParentGone,
         other => return Teardown::Held(cannot_read("the CloudflareAccount", Some(other))),
@@ -243,7 +244,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
             Ok(()) => {}
         }
     }
-    match access::ensure_secrets_allowed(member, account).and_then(|()| usable(&member.credential)) {
+    match access::ensure_secrets_allowed(member, account).and_then(|()| usable(&member.token.credential)) {
         Ok(cred) => Teardown::Able(Context::new(member, cred, account, parents)),
         Err(hold) => Teardown::Held(hold),
     }
@@ -308,7 +309,7 @@ fn given(member: &Member) -> Vec<(&'static Reference, Cow<'static, str>, Key)> {
 
 /// Checks that the referenced resource is in the same Cloudflare account, possibly through another CloudflareAccount.
 fn leads_to(member: &Member, reference: &Reference, place: &str, account: &Resource) -> Result<(), Hold> {
-    match member.accounts.get(place) {
+    match member.related.accounts.get(place) {
         Some(Lookup::Found(other)) if account_id(other) == account_id(account) => Ok(()),
         Some(Lookup::Found(other)) => Err(Hold::new(
             Reason::AccountMismatch,
@@ -334,7 +335,7 @@ fn named<'m>(
     place: &str,
     key: &Key,
 ) -> Result<(&'m str, &'m Resource), Hold> {
-    match member.references.get_key_value(place) {
+    match member.related.references.get_key_value(place) {
         Some((place, Lookup::Found(resource))) => Ok((place, resource)),
         Some((_, Lookup::Missing)) => {
             let correct = if reference.immutable {
@@ -342,7 +343,7 @@ fn named<'m>(
             } else {
                 format!("correct spec.{place}")
             };
-            let advice = match member.meant.get(place) {
+            let advice = match member.related.meant.get(place) {
                 Some(name) => format!("did you mean {name}? If so, {correct}"),
                 None if let Some(zone) = zone_elsewhere(member, reference, key) => {
                     use_zone(member, reference, place, key, zone)

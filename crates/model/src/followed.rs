@@ -83,7 +83,7 @@ pub fn content(member: &Member) -> Result<Option<String>, Hold> {
         Hold::new(Reason::SourceUnavailable, format!("the record is left as it is, because {why}"))
     };
     let mut inputs = [(Source::ConfigMap, "configMapKeyRef"), (Source::Secret, SECRET_KEY_REF)].into_iter();
-    match (&member.followed, inputs.find_map(|(source, field)| Some((source, from.get(field)?)))) {
+    match (&member.related.followed, inputs.find_map(|(source, field)| Some((source, from.get(field)?)))) {
         (Lookup::Found(content), _) => Ok(Some(content.clone())),
         (Lookup::Unknown(why), _) => Err(unavailable(why)),
         (_, None) => Err(unavailable("its source has not been read yet")),

@@ -25,7 +25,9 @@ fn uses(member: &Member) -> Vec<Use<'_>> {
             uses.push(Use { reference, place: place.into(), target: None, id: Some(id) });
         }
         for (place, _) in reference.targets(&member.object) {
-            let Some(target) = member.references.get(&place).and_then(|it| it.found()) else { continue };
+            let Some(target) = member.related.references.get(&place).and_then(|it| it.found()) else {
+                continue;
+            };
             let id = kinds::kind(reference.kind).and_then(|kind| kind.shown_id(target));
             uses.push(Use { reference, place: place.into(), target: Some(target), id });
         }
@@ -49,9 +51,11 @@ pub(crate) fn refusals(member: &Member) -> impl Iterator<Item = (&'static Refere
 
 /// The manager of an object must agree even if the spec names another resource, which may only observe it.
 fn ensure_granted(member: &Member, used: &Use<'_>) -> Result<(), Hold> {
-    let manager = used.id.and_then(|id| member.managers.get(id)).map(|it| &**it);
+    let manager = used.id.and_then(|id| member.related.managers.get(id)).map(|it| &**it);
     used.target.into_iter().chain(manager).try_for_each(|owner| ensure_admits(member, used, owner))?;
-    let (None, Some(account)) = (used.target.or(manager), member.account.found()) else { return Ok(()) };
+    let (None, Some(account)) = (used.target.or(manager), member.related.account.found()) else {
+        return Ok(());
+    };
     let restricted_to = kinds::kind(used.reference.kind).and_then(|kind| kind.restricted_to);
     let listed = access::ensure_listed(member, account);
     listed.and_then(|()| access::ensure_in_list(member, account, restricted_to)).map_err(|hold| Hold {
@@ -67,7 +71,7 @@ fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<()
     let (namespace, field) = (&member.object.metadata.namespace, used.reference.grants.unwrap_or_default());
     let is_in = |live: &Value| used.id.is_some_and(|id| live.to_string().contains(id));
     if owner.metadata.namespace == *namespace
-        || crate::namespace_lists::includes(&owner.spec[field], namespace, &member.namespace)?
+        || crate::namespace_lists::includes(&owner.spec[field], namespace, &member.related.namespace)?
         || access::is_open_to(member, open_account(member, used, owner), &owner.spec[field], is_in)?
     {
         return Ok(());
@@ -85,7 +89,7 @@ fn ensure_admits(member: &Member, used: &Use<'_>, owner: &Resource) -> Result<()
 fn open_account<'m>(member: &'m Member, used: &Use<'_>, owner: &Resource) -> Option<&'m Arc<Resource>> {
     let kind = kinds::kind(used.reference.kind).filter(|kind| kind.open_to_account)?;
     let (_, key) = kind.parent()?.targets(owner).next()?;
-    let known = member.accounts.values().chain([&member.account]);
+    let known = member.related.accounts.values().chain([&member.related.account]);
     known.filter_map(Lookup::found).find(|account| account.key() == key)
 }
 
@@ -100,11 +104,11 @@ pub fn is_refused_by(member: &Member, target: &Member) -> bool {
 
 /// Fails if the member refers to itself, directly or through others. Each would wait for the next forever.
 pub(crate) fn ensure_no_cycle(member: &Member) -> Result<(), Hold> {
-    if member.cycle.is_empty() {
+    if member.related.cycle.is_empty() {
         return Ok(());
     }
-    let mut path = Vec::from_iter(member.cycle.iter().map(ToString::to_string)).join(" -> ");
-    if member.cycle.first() != member.cycle.last() {
+    let mut path = Vec::from_iter(member.related.cycle.iter().map(ToString::to_string)).join(" -> ");
+    if member.related.cycle.first() != member.related.cycle.last() {
         path = format!("{path} -> … -> {}", member.object.key());
     }
     let message = format!("the {} references form a cycle, {path}; remove one of them", member.kind.name);

@@ -120,7 +120,7 @@ fn claimed_hosts(member: &Member, object: &Value) -> Vec<(String, Extent)> {
     if kind.hosts.is_some() {
         return (kind.hooks.tenancy.hosts)(object).into_iter().map(|host| (host, Extent::Pattern)).collect();
     }
-    let zone = kind.parent().and_then(|parent| member.references.get(parent.field)?.found());
+    let zone = kind.parent().and_then(|parent| member.related.references.get(parent.field)?.found());
     let Some(host) = zone.and_then(|zone| (kind.hooks.tenancy.host)(object, zone)) else {
         return Vec::new();
     };
@@ -136,7 +136,7 @@ fn claimed_hosts(member: &Member, object: &Value) -> Vec<(String, Extent)> {
 }
 
 fn gets_requests(member: &Member) -> bool {
-    let zone = member.kind.parent().and_then(|parent| member.references.get(parent.field)?.found());
+    let zone = member.kind.parent().and_then(|parent| member.related.references.get(parent.field)?.found());
     zone.is_some_and(|zone| !(member.kind.hooks.exposure.serves)(&member.object, zone).is_empty())
 }
 
@@ -156,7 +156,7 @@ fn affected_by_record(name: &str, record_type: &str) -> Vec<(String, Extent)> {
 
 /// Asks whether the member's namespace may claim a host.
 pub fn refusal(member: &Member, host: &str, extent: Extent) -> Result<Option<HostRefusal>, Hold> {
-    let holders = match &member.host_owners.holders {
+    let holders = match &member.related.host_owners.holders {
         Lookup::Found(holders) => holders,
         Lookup::Missing | Lookup::Unread => return Ok(None),
         Lookup::Unknown(why) => {
@@ -185,8 +185,12 @@ pub fn refusal(member: &Member, host: &str, extent: Extent) -> Result<Option<Hos
 /// Returns the member's namespace, if it must keep off a host that a DNSPublisher's TXT record gives to another.
 pub fn confined_namespace<'m>(member: &'m Member, host: &str) -> Option<&'m str> {
     let namespace = member.object.metadata.namespace.as_str();
-    let is_shared =
-        member.host_owners.holders.found().is_some_and(|holders| holders.is_shared_with(host, namespace));
+    let is_shared = member
+        .related
+        .host_owners
+        .holders
+        .found()
+        .is_some_and(|holders| holders.is_shared_with(host, namespace));
     (member.settings.has_tenants && !is_shared).then_some(namespace)
 }
 

@@ -28,14 +28,14 @@ impl HostZone {
             .into_iter()
             .any(|it| zone.object.has_reason(it));
         let is_due = (zone.object.condition().is_none() || awaited_account)
-            && zone.account.found()?.ready() == Some("True")
+            && zone.related.account.found()?.ready() == Some("True")
             && !zone.object.is_deleting();
         let suffix = format!(".{}", canonical(zone.object.spec[zone.kind.identity.key.first()?].as_str()?));
         (is_held || is_due).then_some(Self {
             is_observed: policy::is_observed(&zone),
-            account_resource: zone.account.found().cloned(),
+            account_resource: zone.related.account.found().cloned(),
             resource: zone.object,
-            labels: zone.namespace,
+            labels: zone.related.namespace,
             account,
             suffix,
             is_held,
@@ -51,6 +51,7 @@ impl HostZone {
     fn may_lend_account(&self, member: &Member) -> bool {
         let namespace = &self.resource.metadata.namespace;
         member
+            .related
             .account
             .found()
             .is_some_and(|account| crate::namespace_lists::lists(account, namespace, &self.labels))
@@ -69,8 +70,8 @@ impl HostZone {
 /// Fails if the Zones refuse a hostname of `object`, a spec or a Cloudflare object. Otherwise returns a hostname that
 /// needs access to the account, usually because it is in none of them.
 pub(crate) fn outside_zones(member: &Member, object: &Value) -> Result<Option<String>, Hold> {
-    let account = member.account.found().and_then(|account| account_id(account));
-    let zones = || member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account);
+    let account = member.related.account.found().and_then(|account| account_id(account));
+    let zones = || member.related.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account);
     let mut outside = None;
     for host in (member.kind.hooks.tenancy.hosts)(object) {
         for reached in zones().filter(|zone| zone.is_reached_by(&host)) {
@@ -118,7 +119,7 @@ fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool,
 
 /// Fails unless the member may use every hostname of a spec or a Cloudflare object.
 pub(crate) fn ensure_admitted(member: &Member, object: &Value) -> Result<(), Hold> {
-    let Some((host, account)) = outside_zones(member, object)?.zip(member.account.found()) else {
+    let Some((host, account)) = outside_zones(member, object)?.zip(member.related.account.found()) else {
         return Ok(());
     };
     access::ensure_listed(member, account).map_err(|hold| Hold {
@@ -129,9 +130,10 @@ pub(crate) fn ensure_admitted(member: &Member, object: &Value) -> Result<(), Hol
 
 /// Fails for an object without hostnames, which no Zone could refuse, once its namespace has neither the account nor a grant.
 pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(), Hold> {
-    let Some((hosts, account)) = member.kind.hosts.zip(member.account.found()) else { return Ok(()) };
+    let Some((hosts, account)) = member.kind.hosts.zip(member.related.account.found()) else { return Ok(()) };
     let has_hosts = |object| !(member.kind.hooks.tenancy.hosts)(object).is_empty();
-    let zones = member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account));
+    let zones =
+        member.related.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account));
     let mut grants = zones
         .filter(|zone| zone.is_held && zone.may_lend_account(member))
         .flat_map(|zone| as_items(&zone.resource.spec[hosts.grants]));
@@ -139,7 +141,8 @@ pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(),
     if has_hosts(live)
         || has_hosts(&member.object.spec)
         || grants.any(|grant| {
-            crate::namespace_lists::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true)
+            crate::namespace_lists::includes(&grant["namespaces"], namespace, &member.related.namespace)
+                == Ok(true)
         })
     {
         return Ok(());
@@ -155,21 +158,23 @@ pub(crate) fn meant_elsewhere<'m>(member: &'m Member, name: &str) -> Option<&'m 
         let mut grants = as_items(&zone.resource.spec[ZONE_GRANTS]).iter();
         access::is_insider(member, zone.account_resource.as_ref()) == Ok(true)
             || grants.any(|grant| {
-                crate::namespace_lists::includes(&grant["namespaces"], namespace, &member.namespace)
+                crate::namespace_lists::includes(&grant["namespaces"], namespace, &member.related.namespace)
                     == Ok(true)
             })
     };
     let has_name = |zone: &&HostZone| {
         zone.resource.metadata.name == name || zone.suffix.strip_prefix('.') == Some(&canonical(name))
     };
-    member.host_owners.zones.iter().filter(has_name).find(is_usable)
+    member.related.host_owners.zones.iter().filter(has_name).find(is_usable)
 }
 
 /// Whether the member may use every hostname of its account.
 pub(crate) fn may_use_all(member: &Member) -> bool {
-    let Some(account) = member.account.found() else { return false };
+    let Some(account) = member.related.account.found() else { return false };
     let mut domains: BTreeMap<&str, Vec<&HostZone>> = BTreeMap::new();
-    for zone in member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account)) {
+    for zone in
+        member.related.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account))
+    {
         domains.entry(&zone.suffix).or_default().push(zone);
     }
     access::ensure_listed(member, account).is_ok()

@@ -19,7 +19,7 @@ pub(crate) fn resolve(member: &Member, wanted: impl Iterator<Item = &'static Inp
             ensure_no_token(member, input, &place, &key)?;
             let (named, id) =
                 (format!("{} {key}", input.source.name()), (input.source, key.name.to_string()));
-            let data = match member.inputs.get(&id) {
+            let data = match member.stored.inputs.get(&id) {
                 Some(Lookup::Found(data)) => data,
                 Some(Lookup::Missing) => {
                     let message = format!("{named} does not exist: create it, or correct spec.{place}");
@@ -49,7 +49,7 @@ fn ensure_no_token(member: &Member, input: &Input, place: &str, secret: &Key) ->
         return Ok(());
     }
     for (_, entry) in input.required_keys(&member.object, place) {
-        if member.token_keys.iter().any(|(key, token)| key == secret && token == entry) {
+        if member.stored.token_keys.iter().any(|(key, token)| key == secret && token == entry) {
             let message = format!(
                 "spec.{place} selects key {entry:?} of Secret {secret}, which holds an API token of kflare; select a \
                  value that is meant for this {}",

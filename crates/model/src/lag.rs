@@ -41,7 +41,7 @@ pub fn may_lag(memory: &Memory, id: &MemberId, began: Timestamp) -> bool {
 /// Returns true if a changed spec looked in sync in a read that may predate kflare's last write. If the change undid the
 /// previous one, that read hides the need to write again.
 pub fn may_hide_revert(snapshot: &Snapshot, id: &MemberId, member: &Member) -> bool {
-    let Observed::Seen(_, began) = member.live else { return false };
+    let Observed::Seen(_, began) = member.cloudflare.live else { return false };
     let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
     let has_written = member.progress.create.done || !member.progress.update.fields.is_empty();
     let memory = &snapshot.memory;
@@ -61,7 +61,8 @@ pub fn record_changes(memory: &mut Memory, part: &Part) {
 /// since. A write may repeat what it has read, and no later reconcile would correct that field.
 pub fn ensure_no_write_is_undone(task: &ApplyTask<'_>, diffs: &[FieldDiff]) -> Result<(), Hold> {
     let ApplyTask { snapshot, id, member, context, .. } = *task;
-    let (Observed::Seen(live, began), Some(earlier)) = (&member.live, snapshot.memory.unconfirmed.get(id))
+    let (Observed::Seen(live, began), Some(earlier)) =
+        (&member.cloudflare.live, snapshot.memory.unconfirmed.get(id))
     else {
         return Ok(());
     };
@@ -114,7 +115,7 @@ pub fn no_create_in_flight(task: &ApplyTask<'_>, began: Option<Timestamp>) -> Re
 pub fn record_written_key(made: &mut BTreeMap<String, MemberId>, member: &Member, part: &Part) {
     if let Ok(context) = reading_context(member) {
         // An object is not read before it is deleted, so assume that it had the key from the spec.
-        let before = match member.live.seen() {
+        let before = match member.cloudflare.live.seen() {
             Some(before) => Some(full_key(member, before, &context.parents)),
             None => context::desired(member, &context).ok().map(|desired| desired.key.clone()),
         };
@@ -147,7 +148,7 @@ pub fn reserve_unlisted_keys(snapshot: &mut Snapshot, read: &[MemberId]) {
     let Snapshot { members, memory, .. } = snapshot;
     for id in read {
         let Some(member) = members.get(id) else { continue };
-        let (Observed::Absent(began) | Observed::Seen(_, began)) = member.live else { continue };
+        let (Observed::Absent(began) | Observed::Seen(_, began)) = member.cloudflare.live else { continue };
         if memory.written.contains_key(id) || !may_lag(memory, id, began) {
             continue;
         }

@@ -1,4 +1,4 @@
-//! Defines [`Member`]: one resource of a unit, with all that a reconcile knows about it.
+//! Defines [`Member`]: one resource of a unit, with all that a reconcile knows about it. Its fields are grouped by who writes them.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -72,6 +72,36 @@ pub struct Member {
     pub class: Class,
     /// False for a rule that is in the snapshot only because another rule of its phase is due.
     pub is_due: bool,
+    /// For a DNSPublisher: the result of publishing its records.
+    pub published: Option<Box<Published>>,
+    /// The operator's flags.
+    pub settings: Arc<ResourceSettings>,
+    /// The ownership registry of the member's account. `None` without `--owner-id`, and without a usable token.
+    pub registry: Option<Arc<Registry>>,
+    /// The latest of these times: when kflare created the member's Cloudflare object, when it created the parent's, and
+    /// when this process first saw the token.
+    pub newest: Option<Timestamp>,
+    /// Whether `newest` is so recent that the change may not have propagated within Cloudflare yet.
+    pub is_young: bool,
+    /// The resources around it, from the cache.
+    pub related: Related,
+    /// Its API token.
+    pub token: TokenState,
+    /// Its ConfigMaps and Secrets, from the API server.
+    pub stored: StoredData,
+    /// What holds up its deletion, or takes over its object.
+    pub users: Users,
+    /// What Cloudflare has answered.
+    pub cloudflare: Observations,
+    /// The member's progress in this reconcile.
+    pub progress: Progress,
+    /// The desired state. It is derived from the spec on first use and cached for the rest of the reconcile.
+    pub desired: OnceLock<Result<Desired, Hold>>,
+}
+
+/// What the cache knows about the resources around a member. The operator fills it in before the first read.
+#[derive(Clone, Debug, Default)]
+pub struct Related {
     /// The referenced resources, by the path of the reference in the spec.
     pub references: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
@@ -91,18 +121,12 @@ pub struct Member {
     pub awaited: Arc<[Member]>,
     /// For a new private route in an account with grants: all resources of its kind.
     pub neighbours: Arc<[Member]>,
-    /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
-    pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
-    /// The keys that the spec selects although they hold one of kflare's API tokens, each after its Secret.
-    pub token_keys: Vec<(Key, String)>,
     /// The address that the spec's `contentFrom` stands for.
     pub followed: Lookup<String>,
     /// A warning about the choice of that address.
     pub followed_remark: Option<String>,
     /// For an application: why it does not keep strangers out, which other resources decide.
     pub login_warning: Option<String>,
-    /// For a DNSPublisher: the result of publishing its records.
-    pub published: Option<Box<Published>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
     pub account: Lookup<Arc<Resource>>,
     /// The CloudflareAccount that freezes the member's account. It may be another than `account`, with the same account ID.
@@ -115,12 +139,17 @@ pub struct Member {
     pub unwatched: Option<Box<MemberId>>,
     /// For each missing reference, the name of the resource that was probably meant.
     pub meant: BTreeMap<Cow<'static, str>, String>,
-    /// The operator's flags.
-    pub settings: Arc<ResourceSettings>,
-    /// The ownership registry of the member's account. `None` without `--owner-id`, and without a usable token.
-    pub registry: Option<Arc<Registry>>,
     /// For an account: the warning that its zones have a registry, although the operator has no owner ID.
     pub ignored_registry: Option<Box<str>>,
+    /// The resources that describe the object which this one uses by name, if any of them is in another namespace.
+    pub namesakes: Vec<Member>,
+    /// Other resources of the same kind that refer to the same Cloudflare object, for kinds that allow this (Zones).
+    pub sharers: BTreeMap<MemberId, Lookup<Member>>,
+}
+
+/// A member's API token. The operator fills it in from the account's Secret.
+#[derive(Clone, Debug, Default)]
+pub struct TokenState {
     /// The resource's API token.
     pub credential: Credential,
     /// Whether the token is the placeholder from the sample manifests, which the sandbox accepts and Cloudflare
@@ -129,6 +158,24 @@ pub struct Member {
     /// The token Secrets that the resource protects or should protect: those from `protection::referenced` and
     /// `protection::recorded`, plus any that are still protected although no resource references them.
     pub secrets: BTreeMap<Key, SecretMetadata>,
+}
+
+/// The ConfigMaps and Secrets of a member. The operator reads them from the API server, because the cache has no data.
+#[derive(Clone, Debug, Default)]
+pub struct StoredData {
+    /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
+    pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
+    /// The keys that the spec selects although they hold one of kflare's API tokens, each after its Secret.
+    pub token_keys: Vec<(Key, String)>,
+    /// The Secrets named by `issued_secret::wanted` and `issued_secret::recorded`, with their values.
+    pub kept: BTreeMap<Key, Lookup<ExistingSecret>>,
+    /// The Secrets of `kept` that the API server has forbidden to read.
+    pub forbidden_secrets: Vec<Key>,
+}
+
+/// What still uses a member's object, or wants it. The operator fills it in for a member that is being deleted.
+#[derive(Clone, Debug, Default)]
+pub struct Users {
     /// Display names of the resources that still depend on this one.
     pub dependents: Vec<String>,
     /// How many of `dependents` no longer reference this resource in their spec, but still use its object.
@@ -153,18 +200,14 @@ pub struct Member {
     pub followers: Vec<Member>,
     /// For a deleted DNSRecord: the resource or object that waits to give its name another record.
     pub host_successor: Option<crate::former_holders::HostSuccessor>,
-    /// The resources that describe the object which this one uses by name, if any of them is in another namespace.
-    pub namesakes: Vec<Member>,
     /// Display names of objects that are not child resources but would lose data if the Cloudflare object were deleted,
     /// such as routes with hosts in a zone.
     pub tenants: Vec<String>,
-    /// Other resources of the same kind that refer to the same Cloudflare object, for kinds that allow this (Zones).
-    pub sharers: BTreeMap<MemberId, Lookup<Member>>,
-    /// The latest of these times: when kflare created the member's Cloudflare object, when it created the parent's, and
-    /// when this process first saw the token.
-    pub newest: Option<Timestamp>,
-    /// Whether `newest` is so recent that the change may not have propagated within Cloudflare yet.
-    pub is_young: bool,
+}
+
+/// What Cloudflare has answered about a member. `resources::fold` and `resources::absorb` write it.
+#[derive(Clone, Debug, Default)]
+pub struct Observations {
     /// The Cloudflare object with the ID that the resource records.
     pub live: Observed<Value>,
     /// The Cloudflare object with the ID in the status. Read when a deletion relies on the status alone.
@@ -179,14 +222,6 @@ pub struct Member {
     pub verified: Observed<Value>,
     /// The secret that Cloudflare issues for the object, for a kind that stores it in a Secret.
     pub issued: Observed<Secret>,
-    /// The Secrets named by `issued_secret::wanted` and `issued_secret::recorded`, with their values.
-    pub kept: BTreeMap<Key, Lookup<ExistingSecret>>,
-    /// The Secrets of `kept` that the API server has forbidden to read.
-    pub forbidden_secrets: Vec<Key>,
-    /// The member's progress in this reconcile.
-    pub progress: Progress,
-    /// The desired state. It is derived from the spec on first use and cached for the rest of the reconcile.
-    pub desired: OnceLock<Result<Desired, Hold>>,
 }
 
 impl Member {
@@ -198,59 +233,16 @@ impl Member {
             object,
             class,
             is_due: true,
-            references: BTreeMap::new(),
-            accounts: BTreeMap::new(),
-            bound_claims: BTreeMap::new(),
-            managers: BTreeMap::new(),
-            cycle: Vec::new(),
-            host_owners: HostOwners::default(),
-            lists: Vec::new(),
-            awaited: Arc::default(),
-            neighbours: Arc::default(),
-            inputs: BTreeMap::new(),
-            token_keys: Vec::new(),
-            followed: Lookup::Unread,
-            followed_remark: None,
-            login_warning: None,
-            ignored_registry: None,
             published: None,
-            account: Lookup::Unread,
-            frozen_by: None,
-            namespace: Lookup::Unread,
-            parent_namespace: Lookup::Unread,
-            unwatched: None,
-            meant: BTreeMap::new(),
             settings: Arc::default(),
             registry: None,
-            credential: Credential::Unread,
-            has_placeholder: false,
-            secrets: BTreeMap::new(),
-            dependents: Vec::new(),
-            former_dependents: 0,
-            new_dependents: 0,
-            has_dependent_credential: false,
-            has_leaving_users: false,
-            has_leaving_neighbours: false,
-            connector: None,
-            successor: None,
-            wanted_by: Vec::new(),
-            wanted_by_unready: Vec::new(),
-            followers: Vec::new(),
-            host_successor: None,
-            namesakes: Vec::new(),
-            tenants: Vec::new(),
-            sharers: BTreeMap::new(),
             newest: None,
             is_young: false,
-            live: Observed::Unread,
-            recorded: Observed::Unread,
-            to_adopt: Observed::Unread,
-            found: Observed::Unread,
-            details: BTreeMap::new(),
-            verified: Observed::Unread,
-            issued: Observed::Unread,
-            kept: BTreeMap::new(),
-            forbidden_secrets: Vec::new(),
+            related: Related::default(),
+            token: TokenState::default(),
+            stored: StoredData::default(),
+            users: Users::default(),
+            cloudflare: Observations::default(),
             progress: Progress::default(),
             desired: OnceLock::new(),
         }
@@ -268,7 +260,7 @@ impl Member {
     /// Returns the [`Kind::named_parent`] and its resource.
     #[must_use]
     pub fn named_parent(&self) -> Option<(&'static Kind, &Resource)> {
-        Some((self.kind.named_parent()?, self.references.get(self.kind.parent()?.field)?.found()?))
+        Some((self.kind.named_parent()?, self.related.references.get(self.kind.parent()?.field)?.found()?))
     }
 
     /// Returns the [`Kind::partition`] of the member's object, which may be its parent's.
@@ -284,7 +276,7 @@ impl Member {
 
     /// Whether another resource asks for the member's object, which answers for a host in place of its records.
     pub const fn is_wanted_balancer(&self) -> bool {
-        self.kind.overrides_records && !self.wanted_by.is_empty()
+        self.kind.overrides_records && !self.users.wanted_by.is_empty()
     }
 
     /// Returns the Cloudflare ID in the status.
@@ -299,7 +291,7 @@ impl Member {
 
     /// Returns the data from the endpoint with this path template.
     pub fn detail(&self, path: &str) -> &Observed<Value> {
-        self.details.get(path).unwrap_or(&Observed::Unread)
+        self.cloudflare.details.get(path).unwrap_or(&Observed::Unread)
     }
 
     /// Returns the upload that the spec describes, once the desired state has been derived.

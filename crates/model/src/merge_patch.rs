@@ -73,7 +73,7 @@ pub fn body(member: &Member, body: &Value, live: &Value, diffs: &[FieldDiff]) ->
 pub fn record(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     let Member { kind, object, progress, .. } = member;
     let (Update::Merge, Some(Ok(desired)), Some(_), Some(status)) =
-        (kind.routes.update, member.desired.get(), member.live.seen(), status.as_object_mut())
+        (kind.routes.update, member.desired.get(), member.cloudflare.live.seen(), status.as_object_mut())
     else {
         return;
     };

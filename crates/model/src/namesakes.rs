@@ -17,7 +17,7 @@ pub fn used(member: &Member) -> Option<(&'static Reference, &str)> {
     let reference = member.kind.named_reference()?;
     let of_target = || {
         let (place, _) = reference.targets(&member.object).next()?;
-        kinds::kind(reference.kind)?.shown_id(member.references.get(&place)?.found()?)
+        kinds::kind(reference.kind)?.shown_id(member.related.references.get(&place)?.found()?)
     };
     Some((reference, reference.plain_name(&member.object).or_else(of_target)?))
 }
@@ -26,11 +26,11 @@ pub fn used(member: &Member) -> Option<(&'static Reference, &str)> {
 pub(crate) fn ensure_not_foreign(member: &Member, account: &Resource) -> Result<(), Hold> {
     let Some((reference, name)) = used(member) else { return Ok(()) };
     let counts = |other: &&Member| {
-        other.account.found().is_none_or(|other| account_id(other) == account_id(account))
+        other.related.account.found().is_none_or(|other| account_id(other) == account_id(account))
             && (other.label().is_some() || !policy::is_observed(other))
             && (other.recorded_id().is_some() || is_barred(other) == Ok(false))
     };
-    let others = || member.namesakes.iter().filter(counts);
+    let others = || member.related.namesakes.iter().filter(counts);
     let claims: Vec<Claim> = others().filter_map(|other| claim(other, name)).collect();
     let is_using = is_using(member, reference, name);
     // Such a resource may create the object between this check and the member's write. It does not displace a member

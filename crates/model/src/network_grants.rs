@@ -54,7 +54,7 @@ pub(crate) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), 
     };
     let namespace = &member.object.metadata.namespace;
     for (_, grant) in deciding(grants, &reach) {
-        if includes(&grant["namespaces"], namespace, &member.namespace)? {
+        if includes(&grant["namespaces"], namespace, &member.related.namespace)? {
             return Ok(());
         }
     }
@@ -79,7 +79,9 @@ pub(crate) fn ensure_cloudflared_granted(member: &Member, account: &Resource) ->
     }
     let namespace = &member.object.metadata.namespace;
     for grant in items(&account.spec, GRANTS) {
-        if grant["cloudflared"] == true && includes(&grant["namespaces"], namespace, &member.namespace)? {
+        if grant["cloudflared"] == true
+            && includes(&grant["namespaces"], namespace, &member.related.namespace)?
+        {
             return Ok(());
         }
     }

@@ -10,7 +10,7 @@ use crate::{Lookup, Member};
 
 /// Returns the referenced resources that exist, without any check.
 pub fn found_parents(member: &Member) -> Parents<'_> {
-    member.references.iter().filter_map(|(place, it)| Some((&**place, &**it.found()?))).collect()
+    member.related.references.iter().filter_map(|(place, it)| Some((&**place, &**it.found()?))).collect()
 }
 
 pub(crate) fn cannot_read(what: &str, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold {
@@ -22,7 +22,7 @@ pub(crate) fn cannot_read(what: &str, lookup: Option<&Lookup<Arc<Resource>>>) ->
 }
 
 pub fn account(member: &Member) -> Result<&Resource, Hold> {
-    match &member.account {
+    match &member.related.account {
         Lookup::Found(account) => Ok(account),
         Lookup::Missing => Err(Hold::new(
             Reason::AccountNotFound,

@@ -56,9 +56,14 @@ pub const BEFORE_RESUMING: &str = "resuming reverts what was changed in Cloudfla
 /// Namespace and its account.
 pub fn attempts(member: &Member) -> impl Iterator<Item = Attempt> {
     let (object, metadata) = (&member.object, &member.object.metadata);
-    let namespace =
-        member.namespace.found().into_iter().flat_map(|it| protective::on_namespace(&metadata.namespace, it));
-    let account = member.account.found().into_iter().flat_map(|it| protective::on_account(&it.metadata));
+    let namespace = member
+        .related
+        .namespace
+        .found()
+        .into_iter()
+        .flat_map(|it| protective::on_namespace(&metadata.namespace, it));
+    let account =
+        member.related.account.found().into_iter().flat_map(|it| protective::on_account(&it.metadata));
     let inherited = namespace.chain(account).filter(|it| object.annotation(it.protection.form().0).is_none());
     protective::attempts(metadata).chain(inherited)
 }
@@ -239,7 +244,7 @@ pub fn protected(member: &Member) -> Option<&'static str> {
     let applies = object.is_deleting()
         && is_guarded(member)
         && !is_retained(kind, object, Deletion::Delete)
-        && (!settings.skips_data_protection || !member.wanted_by.is_empty())
+        && (!settings.skips_data_protection || !member.users.wanted_by.is_empty())
         && !object.metadata.labels.contains_key(names::gateway::TUNNEL_LABEL);
     if applies { kind.loss_for(object) } else { None }
 }

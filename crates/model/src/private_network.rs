@@ -63,10 +63,12 @@ pub fn is_target_granted(
 /// without a grant.
 pub fn ensure_may_publish(member: &Member, wanted: &Value, live: &Value) -> Result<(), Hold> {
     let origin = member.kind.hooks.tenancy.private_origin;
-    match (origin(wanted).filter(|address| origin(live) != Some(address)), member.account.found()) {
-        (Some(address), Some(account)) => {
-            ensure_origin_granted(account, (&member.object.metadata.namespace, &member.namespace), address)
-        }
+    match (origin(wanted).filter(|address| origin(live) != Some(address)), member.related.account.found()) {
+        (Some(address), Some(account)) => ensure_origin_granted(
+            account,
+            (&member.object.metadata.namespace, &member.related.namespace),
+            address,
+        ),
         _ => Ok(()),
     }
 }
@@ -76,12 +78,12 @@ pub fn ensure_may_publish(member: &Member, wanted: &Value, live: &Value) -> Resu
 pub fn needs_neighbours(member: &Member) -> bool {
     member.kind.hooks.tenancy.reach.is_some()
         && member.recorded_id().is_none()
-        && member.account.found().is_some_and(|account| !grants(member, account).is_empty())
+        && member.related.account.found().is_some_and(|account| !grants(member, account).is_empty())
 }
 
 /// Fails if a new route is inside or around one of another namespace, unless a grant sets the smaller one aside.
 pub fn ensure_nothing_is_diverted(member: &Member) -> Result<(), Hold> {
-    let Some((own, account)) = reach(member).zip(member.account.found()) else { return Ok(()) };
+    let Some((own, account)) = reach(member).zip(member.related.account.found()) else { return Ok(()) };
     let Some(address) = &own.address else { return Ok(()) };
     let diverts = |inner: &Reach, outer: &str| {
         inner.address.as_deref().is_some_and(|it| covers(outer, it))
@@ -92,7 +94,7 @@ pub fn ensure_nothing_is_diverted(member: &Member) -> Result<(), Hold> {
             && other.external_id().is_some()
             && account_of(other).is_ok_and(|its| account_of(member) == Ok(its))
     };
-    let diverted = member.neighbours.iter().filter(is_foreign).find_map(|other| {
+    let diverted = member.related.neighbours.iter().filter(is_foreign).find_map(|other| {
         let theirs = reach(other).filter(|it| it.virtual_network == own.virtual_network)?;
         let named = theirs.address.clone()?;
         (diverts(&own, &named) || diverts(&theirs, address)).then(|| (other.id(), named))

@@ -160,10 +160,10 @@ fn ensure_dependencies_are_intact(member: &Member, only_parents: bool) -> Result
         );
         Err(Hold::new(reason, message))
     };
-    if let Some(account) = member.account.found().filter(|account| has_lost_fields(account)) {
+    if let Some(account) = member.related.account.found().filter(|account| has_lost_fields(account)) {
         return hold(Reason::AccountNotReady, crate::resources::account_kind(), account);
     }
-    for (place, found) in &member.references {
+    for (place, found) in &member.related.references {
         let Some(resource) = found.found().filter(|resource| has_lost_fields(resource)) else { continue };
         let mut references = member.kind.references.iter().filter(|it| it.parent || !only_parents);
         if let Some(reference) = references.find(|it| it.targets(&member.object).any(|(at, _)| at == *place))

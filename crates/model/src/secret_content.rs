@@ -65,7 +65,7 @@ pub fn title_of_other(member: &Member, kind: &Kind, object: &Value) -> String {
 /// Returns the Secret that the member takes its content from, once it has been read.
 pub(super) fn secret(member: &Member) -> Option<&Data> {
     let name = as_text(&reference(member)?["name"]);
-    Some(member.inputs.get(&(Source::Secret, name.to_owned()))?.found()?)
+    Some(member.stored.inputs.get(&(Source::Secret, name.to_owned()))?.found()?)
 }
 
 /// Returns what may be stored in place of a text that depends on the content. For a content from a Secret, that is a hash with
@@ -133,7 +133,7 @@ pub fn hide_in_record(member: &Member, record: &mut Value) {
 /// Cloudflare, so that is replaced too.
 pub fn hide_in_text(member: &Member, mut text: String) -> String {
     let desired = member.desired.get().and_then(|desired| desired.as_ref().ok()).map(|desired| &desired.body);
-    let objects = member.live.seen().into_iter().chain(desired);
+    let objects = member.cloudflare.live.seen().into_iter().chain(desired);
     let credentials = objects.flat_map(|object| header_credentials::find("", object));
     let mut forms = Vec::from_iter(credentials.map(|found| found.value.to_owned()));
     if may_hold_secret(member) {
@@ -151,9 +151,11 @@ fn forms_of_content(member: &Member, desired: Option<&Value>) -> Vec<String> {
     let key = reference(member).map_or("", |reference| as_text(&reference["key"]));
     let in_secret = secret(member).and_then(|secret| secret.entries.get(key));
     let mut forms = Vec::from_iter(in_secret.map(|bytes| String::from_utf8_lossy(bytes).trim().to_owned()));
-    let found = member.found.seen().into_iter().flatten();
+    let found = member.cloudflare.found.seen().into_iter().flatten();
     let conversion = &member.kind.hooks.conversion;
-    for record in found.chain(member.live.seen()).chain(member.recorded.seen()).chain(desired) {
+    for record in
+        found.chain(member.cloudflare.live.seen()).chain(member.cloudflare.recorded.seen()).chain(desired)
+    {
         let canonical = (conversion.canonical)(record, &Parents::new());
         let key = (conversion.key)(&canonical);
         forms.extend(key.get(CONTENT).cloned());

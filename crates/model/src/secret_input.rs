@@ -60,7 +60,7 @@ fn to_send(member: &Member, diffs: &[FieldDiff]) -> Result<Vec<SecretValue>, Hol
 
 /// Returns the digest that Cloudflare's object has in place of a secret that it returns.
 fn stored<'m>(member: &'m Member, input: &Input) -> Option<&'m str> {
-    if input.returned { member.live.seen()?.pointer(input.wire?)?.as_str() } else { None }
+    if input.returned { member.cloudflare.live.seen()?.pointer(input.wire?)?.as_str() } else { None }
 }
 
 /// Records that Cloudflare has accepted a write with the secrets. The member must still have the object from before it.
@@ -176,7 +176,7 @@ fn fixed_receipt(member: &Member) -> Option<String> {
     if policy::is_observed(member) || member.object.is_deleting() {
         return None;
     }
-    let id = member.kind.id_of(member.live.seen()?)?;
+    let id = member.kind.id_of(member.cloudflare.live.seen()?)?;
     let secrets = select(member, |input| input.fixed.is_some()).ok()?;
     if secrets.iter().any(|secret| secret.is_assumed) {
         return None;

@@ -67,7 +67,7 @@ pub fn listed(member: &mut Member, path: &str, placeholder: Option<&str>) {
     let mut assumed = Vec::from_iter(assumed);
     assumed.sort_by_cached_key(Value::to_string);
     assumed.dedup();
-    if let Some(Observed::Seen(Value::Array(tunnels), _)) = member.details.get_mut(path) {
+    if let Some(Observed::Seen(Value::Array(tunnels), _)) = member.cloudflare.details.get_mut(path) {
         tunnels.extend(assumed);
     }
     member.desired = OnceLock::new();
@@ -80,7 +80,8 @@ fn missing(member: &Member) -> impl Iterator<Item = (String, &str)> {
         spec["enabled"] != false
             && items(spec, field).iter().any(|item| item[NAME] == name && item["enabled"] != false)
     };
-    let needed = names(member).filter(move |(_, name)| member.live.seen().is_none() || is_used(name));
+    let needed =
+        names(member).filter(move |(_, name)| member.cloudflare.live.seen().is_none() || is_used(name));
     needed.filter(|(_, name)| find(tunnels(member), name).is_none())
 }
 

@@ -102,7 +102,7 @@ fn uses<'m>(member: &'m Member, context: &Context<'_>, live: &Value) -> Vec<Used
         dropped.retain(|old| !old.id.is_empty() && candidates.contains(old.id));
     }
     let decide = |(reference, place, target): (&'static Reference, Cow<'static, str>, Cow<'static, str>)| {
-        let lookup = member.references.get(&place);
+        let lookup = member.related.references.get(&place);
         let found = lookup.and_then(Lookup::found);
         let own_id = found.and_then(|resource| kinds::kind(reference.kind)?.shown_id(resource));
         let policy = admitting_policy(&member.object.spec, &place);
@@ -190,7 +190,7 @@ pub fn depends_on_uses(member: &Member, context: &Context<'_>) -> bool {
     if member.kind.name != GROUP_KIND || context.unresolved.is_empty() {
         return false;
     }
-    let Some(live) = member.live.seen() else { return false };
+    let Some(live) = member.cloudflare.live.seen() else { return false };
     let uses = uses(member, context, live);
     let Ok(desired) = with_uses(member, context, &member.object.spec, &uses) else { return false };
     let stored = (member.kind.hooks.conversion.canonical)(live, &context.parents);
@@ -208,7 +208,7 @@ pub fn complete(
     spec: &Value,
     effect: Effect,
 ) -> Result<Option<Completed>, Hold> {
-    let live = match (&member.live, hold(context)) {
+    let live = match (&member.cloudflare.live, hold(context)) {
         (Observed::Seen(live, _), Some(_)) => live,
         (Observed::Absent(_), Some(hold)) => return Err(hold),
         _ => return Ok(None),
@@ -262,7 +262,7 @@ pub fn entries(member: &Member) -> Vec<String> {
     if !member.kind.references.iter().any(|reference| reference.keeps_last_id) {
         return Vec::new();
     }
-    let (Ok(context), Some(live)) = (crate::context::for_apply(member), member.live.seen()) else {
+    let (Ok(context), Some(live)) = (crate::context::for_apply(member), member.cloudflare.live.seen()) else {
         return Vec::new();
     };
     let uses = uses(member, &context, live);

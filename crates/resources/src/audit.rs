@@ -114,6 +114,7 @@ fn is_newly_edited(member: &Member) -> bool {
 /// Returns every referenced resource that exists, whether or not it is Ready.
 fn parents(member: &Member) -> Parents<'_> {
     member
+        .related
         .references
         .iter()
         .filter_map(|(field, found)| Some((field.as_ref(), found.found()?.as_ref())))
@@ -123,8 +124,8 @@ fn parents(member: &Member) -> Parents<'_> {
 /// Returns the object with this ID as it was read. A delete usually needs no read, so the spec takes its place if it
 /// was the last one applied.
 fn last_known(member: &Member, id: &str, parents: &Parents<'_>) -> Option<Value> {
-    let read = member.live.seen().into_iter().chain(member.recorded.seen());
-    let mut read = read.chain(member.found.seen().into_iter().flatten());
+    let read = member.cloudflare.live.seen().into_iter().chain(member.cloudflare.recorded.seen());
+    let mut read = read.chain(member.cloudflare.found.seen().into_iter().flatten());
     let read = read.find(|wire| member.kind.id_of(wire) == Some(id));
     read.cloned().or_else(|| {
         was_in_sync(member)

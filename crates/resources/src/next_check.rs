@@ -22,7 +22,7 @@ pub(crate) fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> Next
             Some(_) if awaits_status => NextCheck::Now(member.class),
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
             None => {
-                let recheck = member.live.seen().and_then(member.kind.hooks.messages.recheck);
+                let recheck = member.cloudflare.live.seen().and_then(member.kind.hooks.messages.recheck);
                 let pending =
                     recheck.or_else(|| remarks::waits_for(member).map(|_| limits::POLL_INTERVAL_MAX));
                 let timed = (shape::of(member.kind).next_check)(member, now)

@@ -99,8 +99,9 @@ fn predict_write(act: &Act, patch: &Patch, snapshot: &Snapshot) -> Outcome {
     let base = member.and_then(|member| match patch.target {
         Target::Kind(_) => Some(&member.object),
         Target::Secret => {
-            let kept = member.kept.get(&patch.key).and_then(|kept| kept.found()).map(|kept| &kept.secret);
-            kept.or_else(|| member.secrets.get(&patch.key)?.secret.found())
+            let kept =
+                member.stored.kept.get(&patch.key).and_then(|kept| kept.found()).map(|kept| &kept.secret);
+            kept.or_else(|| member.token.secrets.get(&patch.key)?.secret.found())
         }
         Target::KindStatus(_) | Target::Route(_) | Target::RouteStatus(_) | Target::Lease => None,
     });

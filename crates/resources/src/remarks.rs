@@ -16,7 +16,7 @@ use crate::shape;
 
 /// Returns the warnings for the Ready message of a member that is in sync, apart from these `stored` forms.
 pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> Option<String> {
-    let live = member.live.seen().unwrap_or(&Value::Null);
+    let live = member.cloudflare.live.seen().unwrap_or(&Value::Null);
     let spec = followed::spec(member).unwrap_or(Cow::Borrowed(&member.object.spec));
     // kflare would revert the edit that the hook advises, and the routes have a Warning with the fix.
     let is_empty_login = names::is_login(&member.object) && kinds::json::items(&spec, "policies").is_empty();
@@ -26,7 +26,7 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
         .or_else(|| registration::remark(member));
     let all = [
-        member.login_warning.clone(),
+        member.related.login_warning.clone(),
         remark,
         waits_for(member),
         shape::under_attack::remark(member),
@@ -34,7 +34,7 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         // An object that was there before the grants stays.
         private_network::ensure_may_publish(member, live, &Value::Null).err().map(|hold| hold.message),
         host_claims::remark(member),
-        member.followed_remark.clone(),
+        member.related.followed_remark.clone(),
         stored_form::remark(stored),
         shared_record(member),
     ];
@@ -88,7 +88,11 @@ pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
 pub(crate) fn waits_for(member: &Member) -> Option<String> {
     let document = member.kind.parent_read.and_then(|read| member.detail(read.path).seen());
     let parents = parents::found_parents(member);
-    (member.kind.hooks.messages.waits_for)(member.live.seen()?, document.unwrap_or(&Value::Null), &parents)
+    (member.kind.hooks.messages.waits_for)(
+        member.cloudflare.live.seen()?,
+        document.unwrap_or(&Value::Null),
+        &parents,
+    )
 }
 
 fn missing_cloudflared(member: &Member) -> Option<String> {
@@ -111,7 +115,7 @@ pub(crate) fn shared_record(member: &Member) -> Option<String> {
 
 /// Returns the Event for a write that visitors notice only after a further step.
 pub(crate) fn follow_up(member: &Member) -> Option<Event> {
-    let (progress, live) = (&member.progress, member.live.seen()?);
+    let (progress, live) = (&member.progress, member.cloudflare.live.seen()?);
     let mut written = progress
         .create
         .done

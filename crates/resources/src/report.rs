@@ -223,8 +223,9 @@ fn attempt_warning(member: &Member, status: &Value) -> Option<Event> {
 /// Whether a Ready resource keeps its condition despite a hold that says nothing about its object. That is so for a rate
 /// limit, and for the first failure of a periodic read, which would otherwise make all its children unready too.
 fn stays_ready(member: &Member, hold: &Hold) -> bool {
-    let is_unread =
-        [&member.live, &member.verified].into_iter().any(|read| matches!(read, Observed::Failed(_)));
+    let is_unread = [&member.cloudflare.live, &member.cloudflare.verified]
+        .into_iter()
+        .any(|read| matches!(read, Observed::Failed(_)));
     let is_blip = hold.reason == Reason::APIError
         && member.class == Class::Drift
         && is_unread

@@ -19,7 +19,7 @@ impl Cache {
 
     /// The same for the account of a member.
     pub(crate) fn frozen_for(&self, member: &Member) -> Option<&Key> {
-        self.frozen_by(self.external_id(account_kind(), &member.account.found()?.key())?)
+        self.frozen_by(self.external_id(account_kind(), &member.related.account.found()?.key())?)
     }
 
     /// Whether any account is frozen.

@@ -30,7 +30,7 @@ pub fn note(
         });
         let founded =
             std::iter::once(id.clone()).chain(named).filter_map(|id| state.parent_created_at(&id, now));
-        let token = match &member.credential {
+        let token = match &member.token.credential {
             Credential::Usable(cred) => seen.get(cred).copied(),
             _ => None,
         };

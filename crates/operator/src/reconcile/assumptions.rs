@@ -46,9 +46,9 @@ impl Context {
         else {
             return answer;
         };
-        let stored = member.kept.values().find_map(|secret| secret.found()?.value.as_ref());
+        let stored = member.stored.kept.values().find_map(|secret| secret.found()?.value.as_ref());
         // A forbidden Secret has its own note.
-        if member.forbidden_secrets.is_empty() {
+        if member.stored.forbidden_secrets.is_empty() {
             let assumption = format!(
                 "a read-only token cannot compare the Secret of a {} with Cloudflare, so the plan assumes that it is current",
                 member.kind.name
@@ -117,8 +117,8 @@ pub(super) fn assume_secrets(overlay: &SimulatedWrites, snapshot: &mut Snapshot,
                 format!("may not read Secret {key}, so the plan assumes that it exists and has no new value");
             overlay.predicted(|predicted| predicted.assumptions.insert(assumption));
         }
-        for key in &member.forbidden_secrets {
-            member.kept.insert(key.clone(), Lookup::Missing);
+        for key in &member.stored.forbidden_secrets {
+            member.stored.kept.insert(key.clone(), Lookup::Missing);
             let assumption = format!(
                 "may not read Secret {key}, so the plan assumes that it is as kflare has left it for its {}",
                 member.kind.name

@@ -165,7 +165,7 @@ impl Context {
         // Writes that follow a successful create are always sent, so that the status records the new object.
         let member = snapshot.members.get(id).filter(|member| !member.progress.create.done)?;
         // A write that was planned during the freeze, such as a renewal, is one that goes on.
-        if member.frozen_by.is_none() && self.shared.lock().cache.frozen_for(member).is_some() {
+        if member.related.frozen_by.is_none() && self.shared.lock().cache.frozen_for(member).is_some() {
             return Some(TransportFailure::Frozen);
         }
         let is_in_the_way =
@@ -185,7 +185,7 @@ impl Context {
             let now = state.cache.get(account_kind(), &account.key());
             now.found().is_none_or(|now| now.spec != account.spec)
         };
-        state.queue.is_due(id) || member.account.found().is_some_and(|account| is_edited(account))
+        state.queue.is_due(id) || member.related.account.found().is_some_and(|account| is_edited(account))
     }
 
     /// Records the changes that a request made for routes. Does nothing in a dry run.

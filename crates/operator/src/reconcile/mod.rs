@@ -222,14 +222,14 @@ impl<'c> Reconcile<'c> {
     /// Gives each member that can make requests the ownership registry of its account.
     async fn load_registries(&mut self) {
         for member in
-            self.snapshot.members.values_mut().filter(|it| matches!(it.credential, Credential::Usable(_)))
+            self.snapshot.members.values_mut().filter(|it| matches!(it.token.credential, Credential::Usable(_)))
         {
             let Some(account) = account_id(member).map(str::to_owned) else { continue };
             if let Some(registrar) = &self.context.registrar {
                 member.registry = Some(registrar.cached(self.context, &account, &self.time).await);
             }
             if member.kind.secret.is_some() {
-                member.ignored_registry =
+                member.related.ignored_registry =
                     self.context.shared.lock().ignored_registry(&account).map(Box::from);
             }
         }
@@ -371,7 +371,7 @@ impl<'c> Reconcile<'c> {
 }
 
 fn account_id(member: &Member) -> Option<&str> {
-    kinds::KINDS.iter().find(|kind| kind.secret.is_some())?.external_id(member.account.found()?)
+    kinds::KINDS.iter().find(|kind| kind.secret.is_some())?.external_id(member.related.account.found()?)
 }
 
 /// Returns the fingerprint that `base` will have after the act's patch, if there is no concurrent write.

@@ -59,7 +59,7 @@ fn implies_token_accepted(error: &ApiError) -> bool {
 
 /// Returns the ID of the member's token, if it has a usable one.
 pub(crate) fn own_cred(member: &Member) -> Option<&CredId> {
-    match &member.credential {
+    match &member.token.credential {
         Credential::Usable(cred) => Some(cred),
         _ => None,
     }
@@ -107,7 +107,7 @@ mod tests {
         let member = |token: &str| {
             let mut member =
                 Member::new(kinds::kind("DNSRecord").unwrap(), Resource::default(), CallClass::User);
-            member.credential = Credential::Usable(cred(token));
+            member.token.credential = Credential::Usable(cred(token));
             member
         };
         Snapshot {

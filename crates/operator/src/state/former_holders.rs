@@ -24,7 +24,7 @@ impl State {
     pub(crate) fn add_former_holders(&self, snapshot: &mut Snapshot, is_dry_run: bool) {
         // A record without a zone is a unit of its own, and can neither create nor offer anything.
         let is_record =
-            |member: &Member| member.kind.name == RECORD_KIND && member.account != Lookup::Missing;
+            |member: &Member| member.kind.name == RECORD_KIND && member.related.account != Lookup::Missing;
         let needs_holders = |member: &Member| match member.object.is_deleting() {
             true => member.kind.ignores_left_records,
             false => is_record(member) && member.object.ready() != Some("True"),
@@ -38,7 +38,7 @@ impl State {
                 let successor = host_successor(member, requests.get_or_insert_with(|| self.host_requests()));
                 let since =
                     self.cache.offered_records.get(&member.object.key()).map_or(now, |(_, since)| *since);
-                member.host_successor = successor.map(|successor| Box::new((successor.clone(), since)));
+                member.users.host_successor = successor.map(|successor| Box::new((successor.clone(), since)));
             }
         }
     }
@@ -94,7 +94,7 @@ impl State {
         }
         let key = member.object.key();
         let (true, Some(id), Some((successor, since))) =
-            (report.offers_record, id, member.host_successor.as_deref())
+            (report.offers_record, id, member.users.host_successor.as_deref())
         else {
             self.cache.offered_records.remove(&key);
             return;

@@ -34,7 +34,7 @@ pub(crate) fn step(snapshot: &Snapshot, member: &Member) -> Result<Step, Hold> {
     context::desired(member, &context)?;
     access::ensure_valid_selector(&member.object)?;
     ensure_active(member)?;
-    match &member.live {
+    match &member.cloudflare.live {
         Observed::Unread => Ok(Step::Reading),
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the account")),
         Observed::Absent(_) => Err(Hold::new(
@@ -50,7 +50,7 @@ pub(crate) fn step(snapshot: &Snapshot, member: &Member) -> Result<Step, Hold> {
 
 /// Fails if the token could not be verified, or if Cloudflare reports that it is invalid or not active.
 fn ensure_active(member: &Member) -> Result<(), Hold> {
-    let message = match (&member.verified, state(member)) {
+    let message = match (&member.cloudflare.verified, state(member)) {
         (_, Some(state)) if state != "active" => {
             format!("the token of {} is {state}; update the Secret with a valid token", credentials(member))
         }
@@ -67,16 +67,16 @@ fn ensure_active(member: &Member) -> Result<(), Hold> {
 }
 
 fn is_rejected(member: &Member) -> bool {
-    matches!(&member.verified, Observed::Failed(ReadFault::Api(error)) if !is_transient(member, error)
+    matches!(&member.cloudflare.verified, Observed::Failed(ReadFault::Api(error)) if !is_transient(member, error)
         && matches!(error.class(), ErrorClass::Unauthorized | ErrorClass::Forbidden | ErrorClass::Invalid))
 }
 
 fn state(member: &Member) -> Option<&str> {
-    member.verified.seen()?["status"].as_str()
+    member.cloudflare.verified.seen()?["status"].as_str()
 }
 
 fn expiry(member: &Member) -> Option<Timestamp> {
-    member.verified.seen()?["expires_on"].as_str()?.parse().ok()
+    member.cloudflare.verified.seen()?["expires_on"].as_str()?.parse().ok()
 }
 
 fn time_left(member: &Member, now: Timestamp) -> Option<Duration> {
@@ -85,7 +85,7 @@ fn time_left(member: &Member, now: Timestamp) -> Option<Duration> {
 
 /// Stores the result of this reconcile's token check in the status. A check that got no verdict changes nothing.
 pub(crate) fn record_token(member: &Member, status: &mut Value) {
-    if member.verified.seen().is_none() && !is_rejected(member) {
+    if member.cloudflare.verified.seen().is_none() && !is_rejected(member) {
         return;
     }
     let known = state(member).filter(|state| ["active", "disabled", "expired"].contains(state));
@@ -123,6 +123,6 @@ pub(crate) fn token_warning(member: &Member, now: Timestamp) -> Option<Event> {
 /// Returns the time until the next check of a token that this reconcile has verified.
 pub(crate) fn next_token_check(member: &Member, now: Timestamp) -> Option<Duration> {
     let interval = member.settings.token_check_interval;
-    member.verified.seen().filter(|_| !interval.is_zero())?;
+    member.cloudflare.verified.seen().filter(|_| !interval.is_zero())?;
     Some(time_left(member, now).map_or(interval, |left| interval.min(left + limits::TOKEN_EXPIRY_MARGIN)))
 }

@@ -45,12 +45,12 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     // Dependents keep working while the object stays, unless they need a Secret that is deleted with the resource.
     // A token can be revoked only while its account exists.
     if policy::is_deleted_with_crd(snapshot, member)
-        && !(member.kind.secret.is_some() && member.has_dependent_credential)
-        && (member.kind.issued.is_none_or(|row| row.once.is_some()) || member.dependents.is_empty())
+        && !(member.kind.secret.is_some() && member.users.has_dependent_credential)
+        && (member.kind.issued.is_none_or(|row| row.once.is_some()) || member.users.dependents.is_empty())
     {
         return Ok(release(member));
     }
-    if !member.dependents.is_empty() {
+    if !member.users.dependents.is_empty() {
         return wait_for_dependents(task);
     }
     if member.kind.lifecycle == Lifecycle::Observed {
@@ -84,7 +84,7 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         && !member.progress.delete.done
         && shape::guarded_for_others(snapshot, member).is_some()
     {
-        match member.live {
+        match member.cloudflare.live {
             Observed::Unread => return Ok(Step::Reading),
             Observed::Absent(began) => {
                 lag::recently_written(snapshot, id, began)?;
@@ -114,14 +114,15 @@ fn is_used_by_id(kind: &Kind) -> bool {
 /// Holds a member that others use, unless they have no use for its object or wait for another resource to adopt it.
 fn wait_for_dependents(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     let DeleteTask { snapshot, id, member, .. } = *task;
-    let obstacle = Obstacle::temporary_if(member.has_leaving_users);
+    let obstacle = Obstacle::temporary_if(member.users.has_leaving_users);
     // Those that a revert has brought back need the resource to go, so that its manifest can be applied again.
-    let can_spare_it = member.new_dependents == member.dependents.len() || is_used_by_id(member.kind);
+    let can_spare_it =
+        member.users.new_dependents == member.users.dependents.len() || is_used_by_id(member.kind);
     let is_reverted = can_spare_it && keeping::cause_of_release(task).is_some();
     if is_reverted || successor::is_foreign(member) {
         return Ok(release(member));
     }
-    if member.former_dependents == member.dependents.len() && !member.wanted_by.is_empty() {
+    if member.users.former_dependents == member.users.dependents.len() && !member.users.wanted_by.is_empty() {
         if policy::retains_object(member, snapshot.deletion_default)? {
             return Ok(release(member));
         }
@@ -130,7 +131,7 @@ fn wait_for_dependents(task: &DeleteTask<'_>) -> Result<Step, Hold> {
             return Err(Hold { obstacle, ..shape::protected_data::wanted(member) });
         }
     }
-    let (dependents, kind) = (listed(&member.dependents), member.kind.name);
+    let (dependents, kind) = (listed(&member.users.dependents), member.kind.name);
     let message = format!(
         "waiting for {dependents}; the deletion continues once nothing uses this {kind}; to keep their objects, \
          annotate them with {}: retain before you delete them",

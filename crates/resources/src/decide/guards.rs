@@ -42,16 +42,16 @@ fn ensure_crd_was_read(task: &DeleteTask<'_>) -> Result<(), Hold> {
 /// Fails for an object that still contains other resources' data, such as a zone with the DNS records of Ingresses.
 fn ensure_no_tenants(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let DeleteTask { member, .. } = *task;
-    if member.tenants.is_empty() {
+    if member.users.tenants.is_empty() {
         return Ok(());
     }
-    let (tenants, kind, policy) = (listed(&member.tenants), member.kind.name, names::DELETION_POLICY);
+    let (tenants, kind, policy) = (listed(&member.users.tenants), member.kind.name, names::DELETION_POLICY);
     let message = format!(
         "waiting for {tenants}: deleting this {kind} would also delete their data in Cloudflare; annotate it with \
          {policy}: retain to delete the resource now and keep the {kind} in Cloudflare"
     );
     Err(Hold {
-        obstacle: Obstacle::temporary_if(member.has_leaving_users),
+        obstacle: Obstacle::temporary_if(member.users.has_leaving_users),
         ..Hold::new(Reason::InUse, message)
     })
 }
@@ -71,14 +71,14 @@ fn ensure_replacement_is_ready(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let DeleteTask { snapshot, id, member, .. } = *task;
     let has_object = || !member.kind.hands_over() || successor::owned(snapshot, id, member).is_some();
     let Some(parent) = member.kind.parent() else { return Ok(()) };
-    if member.wanted_by_unready.is_empty() || !is_guarded(member) || !has_object() {
+    if member.users.wanted_by_unready.is_empty() || !is_guarded(member) || !has_object() {
         return Ok(());
     }
     let policy = names::DELETION_POLICY;
     let message = format!(
         "{} asks for the same object, but cannot replace it until its {} is Ready; to go on without it, annotate \
          this resource with {policy}: retain to keep the object, or with {policy}: delete",
-        listed(&member.wanted_by_unready),
+        listed(&member.users.wanted_by_unready),
         (member.kind.hooks.tenancy.applied_list)(&member.object.spec).map_or(parent.kind, |_| "list")
     );
     Err(Hold::new(Reason::InUse, message))

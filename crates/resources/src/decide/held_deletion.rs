@@ -61,7 +61,7 @@ pub(crate) fn resume_updates(snapshot: &mut Snapshot, id: &MemberId, wait: Hold)
 /// Returns the next step of a member that [`resume_updates`] has turned to its edit or its renewal.
 pub(crate) fn step(task: &ApplyTask<'_>, upkeep: Upkeep) -> Result<Step, Hold> {
     let member = task.member;
-    let step = match (upkeep, &member.live, member.external_id()) {
+    let step = match (upkeep, &member.cloudflare.live, member.external_id()) {
         (_, Observed::Absent(_), _) => Err(Hold::new(Reason::NotFound, "the object no longer exists")),
         (Upkeep::Edit, ..) => (shape::of(member.kind).apply)(task),
         (Upkeep::Renewal, _, Some(external)) => renewal::only(task, external),

@@ -187,7 +187,8 @@ fn combine_lease_patches(snapshot: &Snapshot, mut acts: Vec<Act>) -> Vec<Act> {
 
 /// Returns the Cloudflare plan of the member's parent, which determines the batch size limit. Empty if unknown.
 fn plan_of(member: &Member) -> &str {
-    let parent = member.kind.parent().and_then(|reference| member.references.get(reference.field)?.found());
+    let parent =
+        member.kind.parent().and_then(|reference| member.related.references.get(reference.field)?.found());
     parent
         .zip(member.kind.routes.batch)
         .and_then(|(parent, batch)| parent.status_str(batch.plan))

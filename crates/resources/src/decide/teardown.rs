@@ -25,7 +25,7 @@ pub fn is_torn_down(namespace: &BTreeMap<String, String>) -> bool {
 
 /// Returns the time at which the member stops waiting for a person, if its Namespace is being deleted.
 fn deadline(member: &Member) -> Option<Timestamp> {
-    let namespace: Timestamp = member.namespace.found()?.get(NAMESPACE_DELETED)?.parse().ok()?;
+    let namespace: Timestamp = member.related.namespace.found()?.get(NAMESPACE_DELETED)?.parse().ok()?;
     // A deleted API token is always revoked.
     let applies = member.kind.lifecycle == Lifecycle::Managed && !member.kind.traits().is_credential;
     applies.then_some(namespace.max(member.object.metadata.deletion_timestamp?) + TEARDOWN_WAIT)
@@ -53,7 +53,8 @@ fn needs_person(member: &Member, hold: &Hold) -> bool {
         Reason::InvalidDeletionPolicy | Reason::InvalidManagementPolicy | Reason::AdoptionMismatch => true,
         // A token that does not work at all is an outage. One that works lacks a permission.
         Reason::TerminalError => {
-            let token_works = member.account.found().is_some_and(|account| account.ready() == Some("True"));
+            let token_works =
+                member.related.account.found().is_some_and(|account| account.ready() == Some("True"));
             !hold.is(Detail::RateLimited) && (token_works || !hold.is(Detail::TokenRejected))
         }
         _ => false,
@@ -69,7 +70,7 @@ pub(super) fn step(task: &DeleteTask<'_>, mut hold: Hold) -> Step {
     let is_data = hold.obstacle == Obstacle::Data || hold.reason == Reason::BucketNotEmpty;
     let next_check = if !is_overdue(snapshot, member) {
         Duration::try_from(deadline.duration_since(now)).unwrap_or_default().max(Duration::from_secs(1))
-    } else if member.has_leaving_neighbours && !is_data {
+    } else if member.users.has_leaving_neighbours && !is_data {
         // The object that uses this one may be among them.
         TEARDOWN_RECHECK
     } else {

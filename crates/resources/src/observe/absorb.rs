@@ -42,7 +42,7 @@ fn kubernetes(snapshot: &mut Snapshot, part: &Part, patch: &Patch, outcome: &Out
         }
         Outcome::Done(Reply::Kubernetes(object)) if matches!(patch.target, Target::KindStatus(_)) => {
             member.progress.delete.passed_on = true;
-            if let Some(successor) = &mut member.successor {
+            if let Some(successor) = &mut member.users.successor {
                 successor.version.clone_from(&object.metadata.resource_version);
             }
         }
@@ -122,17 +122,17 @@ fn issued_secret_written(member: &mut Member, part: &Part, patch: &Patch, outcom
                 checksums: issued_secret::checksums(patch),
                 id: issued_secret::id(member).map(str::to_owned),
             };
-            member.kept.insert(key, Lookup::Found(kept));
+            member.stored.kept.insert(key, Lookup::Found(kept));
         }
         Outcome::Done(Reply::Kubernetes(object)) if part.write == Write::SetSecretOwners => {
-            if let Some(Lookup::Found(kept)) = member.kept.get_mut(&key) {
+            if let Some(Lookup::Found(kept)) = member.stored.kept.get_mut(&key) {
                 let owner = patch.body["metadata"]["ownerReferences"][0]["uid"].as_str();
                 kept.owners = Vec::from_iter(owner.map(str::to_owned));
                 (kept.secret, kept.has_namespace_owner) = (Resource::clone(object), true);
             }
         }
         Outcome::Done(_) | Outcome::Gone if part.write == Write::Withdraw => {
-            member.kept.insert(key, Lookup::Missing);
+            member.stored.kept.insert(key, Lookup::Missing);
         }
         Outcome::Stale | Outcome::Gone => member.progress.deferred = true,
         outcome => {
@@ -143,7 +143,7 @@ fn issued_secret_written(member: &mut Member, part: &Part, patch: &Patch, outcom
 }
 
 fn secret_patched(member: &mut Member, object: &Resource) {
-    if let Some(facts) = member.secrets.get_mut(&object.key()) {
+    if let Some(facts) = member.token.secrets.get_mut(&object.key()) {
         facts.secret = Lookup::Found(object.clone());
     }
 }
@@ -168,7 +168,7 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
         }
         Write::AnnotateDeleting => member.progress.delete.annotated = true,
         Write::Prepare if CreateIntent::of(object).is_some() => {
-            let is_open = |earlier: &CreateIntent| match member.found {
+            let is_open = |earlier: &CreateIntent| match member.cloudflare.found {
                 Observed::Seen(_, began) | Observed::Absent(began) => !earlier.is_over(began),
                 Observed::Unread | Observed::Failed(_) => true,
             };

@@ -67,7 +67,7 @@ pub(crate) fn is_known_by_id(member: &Member, context: &Context<'_>, live: &Valu
 pub(crate) fn awaits_status(member: &Member, external: &str) -> bool {
     let identity = &member.kind.identity;
     (identity.label.is_none() || identity.renames) && !is_recorded(member, external)
-        || member.live.seen().is_some_and(|live| is_newer_than_status(member, live))
+        || member.cloudflare.live.seen().is_some_and(|live| is_newer_than_status(member, live))
 }
 
 /// Builds the hold for an ID in the status that refers to an object whose key does not match the spec.

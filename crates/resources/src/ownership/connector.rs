@@ -8,7 +8,7 @@ use model::{Hold, Member, Obstacle, limits};
 
 /// Fails while cloudflared runs, because Cloudflare does not delete a tunnel that has connections.
 pub(crate) fn ensure_stopped(member: &Member) -> Result<(), Hold> {
-    let Some(deployment) = &member.connector else { return Ok(()) };
+    let Some(deployment) = &member.users.connector else { return Ok(()) };
     let message = format!("waiting for cloudflared to stop: Deployment {deployment}");
     Err(Hold {
         detail: Some(Detail::AwaitsConnector),

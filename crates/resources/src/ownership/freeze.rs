@@ -20,7 +20,7 @@ pub(crate) fn hold(member: &Member) -> Option<Hold> {
         Lifecycle::Observed => return None,
         // It writes nothing anyway, and goes on reporting its differences.
         _ if policy::is_observed(member) => return None,
-        _ => member.frozen_by.as_ref()?.name.as_str(),
+        _ => member.related.frozen_by.as_ref()?.name.as_str(),
     };
     let what = if member.object.is_deleting() { "the deletion waits" } else { "changes wait" };
     let message = format!(

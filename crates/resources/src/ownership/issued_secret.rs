@@ -38,8 +38,8 @@ pub fn recorded(member: &Member) -> Option<Key> {
 /// missing, whereas the operator has it as unknown.
 pub(crate) fn is_assumed_current(member: &Member) -> bool {
     let Some(key) = recorded(member) else { return false };
-    member.forbidden_secrets.contains(&key)
-        && member.kept.get(&key) == Some(&Lookup::Missing)
+    member.stored.forbidden_secrets.contains(&key)
+        && member.stored.kept.get(&key) == Some(&Lookup::Missing)
         && member.external_id() == member.recorded_id()
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
     let id = member.id();
     // The status may still record the ID of a previous object.
     let is_it = |live: &&Value| member.kind.id_of(live) == Some(external);
-    let live = member.live.seen().filter(is_it);
+    let live = member.cloudflare.live.seen().filter(is_it);
     let checks = &member.kind.hooks.checks;
     let is_usable =
         member.kind.second_read.is_some_and(|path| member.detail(path).seen().is_some_and(checks.is_usable));
@@ -77,7 +77,7 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
         && serves
         && !policy::is_observed(member)
         && !member.object.is_deleting()
-        && matches!(member.issued, Observed::Unread)
+        && matches!(member.cloudflare.issued, Observed::Unread)
         && (is_free(member).is_ok() || unmarked(member).is_some())
         && ensure_no_conflict(snapshot, &id, external).is_ok()
 }
@@ -105,13 +105,13 @@ pub(crate) fn take(member: &Member, object: &mut Value) -> Option<Value> {
 /// Returns the object's ID, if the Secret holds that too.
 pub(crate) fn id(member: &Member) -> Option<&str> {
     let wire = member.kind.once().map_or(member.kind.identity.wire, |once| once.id);
-    member.kind.issued?.id_key.and(member.live.seen()?.pointer(wire)?.as_str())
+    member.kind.issued?.id_key.and(member.cloudflare.live.seen()?.pointer(wire)?.as_str())
 }
 
 /// Returns the target Secret if it may be one that an earlier version created and a backup has restored. It may also be
 /// the user's own, so it is used for as long as it has the current token, but never changed.
 fn unmarked(member: &Member) -> Option<&ExistingSecret> {
-    let secret = member.kept.get(&wanted(member)?)?.found()?;
+    let secret = member.stored.kept.get(&wanted(member)?)?.found()?;
     (secret.owners.is_empty() && secret.value.is_some() && !is_ours(member, secret)).then_some(secret)
 }
 
@@ -119,7 +119,7 @@ fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
     if member.kind.once().is_some() {
         return secret.value.is_some() && only_copy::is_of_object(member, secret);
     }
-    member.issued.seen().is_some_and(|value| secret.value.as_ref() == Some(value))
+    member.cloudflare.issued.seen().is_some_and(|value| secret.value.as_ref() == Some(value))
         && id(member).is_none_or(|id| secret.id.as_deref() == Some(id) || is_placeholder_id(id))
 }
 
@@ -130,13 +130,13 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     if is_assumed_current(member) && recorded(member).as_ref() == Some(&key) {
         return Ok(None);
     }
-    let (metadata, is_unknown) = (&member.object.metadata, member.issued.seen().is_none());
+    let (metadata, is_unknown) = (&member.object.metadata, member.cloudflare.issued.seen().is_none());
     match unmarked(member) {
         Some(secret) if is_current(member, secret) => return former(member, &key),
         Some(_) if is_unknown => {}
         _ => is_free(member)?,
     }
-    let value = match &member.issued {
+    let value = match &member.cloudflare.issued {
         Observed::Unread => return Ok(Some(Step::Reading)),
         Observed::Failed(fault) => return Err(hold_from_token_read(member, fault)),
         Observed::Absent(_) => {
@@ -178,6 +178,7 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
 pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
     let (row, key) = (member.kind.issued?, wanted(member)?);
     let secret = member
+        .stored
         .kept
         .get(&key)?
         .found()
@@ -221,11 +222,11 @@ pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
     // `--cascade=orphan` asks to keep the Secret of an object that stays. It removes the owner reference, but so does the
     // foreground deletion of Argo CD.
     let may_be_orphaned = !member.progress.delete.done
-        && member.successor.is_none()
+        && member.users.successor.is_none()
         && !gitops::is_from_argo(&member.object.metadata);
     // The garbage collector may not have come to the Secret yet.
     let awaits_orphaning = member.object.metadata.finalizers.iter().any(|it| it == "orphan");
-    for key in member.kept.keys().filter(|_| member.kind.once().is_none()) {
+    for key in member.stored.kept.keys().filter(|_| member.kind.once().is_none()) {
         let is_left = |it: &&ExistingSecret| {
             let is_orphaned = may_be_orphaned && (it.owners.is_empty() || awaits_orphaning);
             it.has_namespace_owner && !it.secret.is_deleting() && !is_orphaned
@@ -233,7 +234,8 @@ pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
         let Some(own) = secret(member, key)?.filter(is_left).filter(|it| is_ours(member, it)) else {
             continue;
         };
-        let heir = member.successor.as_ref().filter(|it| it.secret.as_ref() == Some(key) && !it.is_observed);
+        let heir =
+            member.users.successor.as_ref().filter(|it| it.secret.as_ref() == Some(key) && !it.is_observed);
         return Ok(Some(
             heir.map_or_else(|| withdraw(key.clone(), own), |it| give(member, own, &it.key.name, &it.uid)),
         ));
@@ -272,7 +274,7 @@ fn set_owners(secret: &mut Value, member: &Member, name: &str, uid: &str) {
 /// Returns the second owner reference of the member's Secret.
 #[must_use]
 pub fn namespace_owner(member: &Member) -> Option<Value> {
-    namespace_owner::reference(&member.object.metadata.namespace, member.namespace.found())
+    namespace_owner::reference(&member.object.metadata.namespace, member.related.namespace.found())
 }
 
 fn is_ours(member: &Member, secret: &ExistingSecret) -> bool {
@@ -290,7 +292,7 @@ pub(crate) fn mark(member: &Member) -> String {
 }
 
 pub(crate) fn secret<'m>(member: &'m Member, key: &Key) -> Result<Option<&'m ExistingSecret>, Hold> {
-    match member.kept.get(key) {
+    match member.stored.kept.get(key) {
         Some(Lookup::Found(secret)) => Ok(Some(secret)),
         Some(Lookup::Missing) => Ok(None),
         Some(Lookup::Unknown(why)) => {

@@ -48,7 +48,7 @@ pub(crate) fn cause_of_release(task: &DeleteTask<'_>) -> Option<Cause> {
     let DeleteTask { snapshot, member, .. } = *task;
     let has_waited = member.object.condition_of(names::DELETION_HELD).is_some();
     let is_retained = policy::is_retained(member.kind, &member.object, snapshot.deletion_default);
-    (has_waited && is_retained && member.successor.is_none()).then_some(Cause::Retain)
+    (has_waited && is_retained && member.users.successor.is_none()).then_some(Cause::Retain)
 }
 
 /// Returns the step that must come before the member is released, unless its object is remembered already.
@@ -65,7 +65,7 @@ pub(crate) fn remember(task: &DeleteTask<'_>, cause: Cause) -> Result<Option<Ste
 fn entry(task: &DeleteTask<'_>, cause: Cause) -> Option<KeptObject> {
     let DeleteTask { snapshot, id, member, now } = *task;
     let Member { kind, object, .. } = member;
-    let (account, external) = (account_id(member.account.found()?)?, member.external_id()?);
+    let (account, external) = (account_id(member.related.account.found()?)?, member.external_id()?);
     let is_foreign = successor::is_foreign(member)
         || kind.identity.claims && snapshot.other_holder(id, external).is_some();
     if !applies(member) || is_foreign || member.progress.delete.done {
@@ -73,12 +73,12 @@ fn entry(task: &DeleteTask<'_>, cause: Cause) -> Option<KeptObject> {
     }
     let id_of = |field: &str| {
         let reference = kind.references.iter().find(|reference| reference.field == field)?;
-        kinds::kind(reference.kind)?.shown_id(member.references.get(field)?.found()?)
+        kinds::kind(reference.kind)?.shown_id(member.related.references.get(field)?.found()?)
     };
     let parent = id_of(kind.parent()?.field)?;
     Some(KeptObject {
         account: account.to_owned(),
-        account_ref: member.account.found()?.metadata.name.to_string(),
+        account_ref: member.related.account.found()?.metadata.name.to_string(),
         kind: kind.name.to_owned(),
         namespace: object.metadata.namespace.to_string(),
         name: object.metadata.name.to_string(),
@@ -130,7 +130,7 @@ pub(crate) fn kept_for<'t>(
 /// Returns the step that removes the entry of an object which the member has just taken. A failure holds nothing up.
 pub(crate) fn forget(task: &ApplyTask<'_>) -> Option<Step> {
     let ApplyTask { snapshot, member, context, .. } = *task;
-    let external = member.kind.id_of(member.live.seen()?)?;
+    let external = member.kind.id_of(member.cloudflare.live.seen()?)?;
     let is_taken = member.recorded_id() != Some(external) && !member.progress.create.done;
     if !is_taken || !applies(member) || snapshot.deletions.simulated.is_some() {
         return None;

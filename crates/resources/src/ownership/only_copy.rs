@@ -42,7 +42,7 @@ pub(crate) fn stored(member: &Member) -> Option<(Key, OneTimeSecret)> {
 
 /// Returns what a Secret holds, if that is a credential of the member's object.
 fn credential_in(member: &Member, key: &Key) -> Option<OneTimeSecret> {
-    let existing = member.kept.get(key)?.found()?;
+    let existing = member.stored.kept.get(key)?.found()?;
     if !is_of_object(member, existing) {
         return None;
     }
@@ -132,7 +132,7 @@ pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
     if member.kind.once().is_none() {
         return Ok(None);
     }
-    for key in member.kept.keys() {
+    for key in member.stored.kept.keys() {
         if let Some(existing) = issued_secret::secret(member, key)?
             && is_owned(member, existing)
             && !existing.secret.is_deleting()

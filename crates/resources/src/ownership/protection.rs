@@ -30,7 +30,7 @@ pub(crate) fn protect(member: &Member) -> Option<Step> {
     {
         return Some(change(secret, true));
     }
-    let former = member.secrets.keys().filter(|former| **former != wanted);
+    let former = member.token.secrets.keys().filter(|former| **former != wanted);
     former.filter_map(|former| remove_protection(member, former).ok().flatten()).next()
 }
 
@@ -42,7 +42,7 @@ pub(crate) fn protected(member: &Member) -> Option<Key> {
 /// Returns the next step for an account that is being deleted: remove the finalizer from a Secret that no other account
 /// references.
 pub(crate) fn unprotect(member: &Member) -> Result<Option<Step>, Hold> {
-    for key in member.secrets.keys() {
+    for key in member.token.secrets.keys() {
         if let Some(step) = remove_protection(member, key)? {
             return Ok(Some(step));
         }
@@ -51,7 +51,7 @@ pub(crate) fn unprotect(member: &Member) -> Result<Option<Step>, Hold> {
 }
 
 fn remove_protection(member: &Member, key: &Key) -> Result<Option<Step>, Hold> {
-    let Some(facts) = member.secrets.get(key) else { return Ok(None) };
+    let Some(facts) = member.token.secrets.get(key) else { return Ok(None) };
     // A Secret that another account references keeps its finalizer.
     match &facts.secret {
         Lookup::Found(secret) if is_protected(secret) && !facts.shared => Ok(Some(change(secret, false))),
@@ -62,7 +62,7 @@ fn remove_protection(member: &Member, key: &Key) -> Result<Option<Step>, Hold> {
 }
 
 fn found<'m>(member: &'m Member, key: &Key) -> Option<&'m Resource> {
-    member.secrets.get(key)?.secret.found()
+    member.token.secrets.get(key)?.secret.found()
 }
 
 fn is_protected(secret: &Resource) -> bool {

@@ -19,7 +19,7 @@ pub(crate) enum DeletionOwner {
 /// Decides whether a member that is being deleted may delete its object, leaves that to another resource, or must wait.
 pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result<DeletionOwner, Hold> {
     let (mut waits, mut is_temporary) = (Vec::new(), false);
-    for (other, sharer) in &member.sharers {
+    for (other, sharer) in &member.related.sharers {
         // A resource that cannot be read may still use the object, so wait for it.
         let Some(sharer) = sharer.found() else {
             waits.push(other.to_string());
@@ -35,7 +35,7 @@ pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result
         if takes_it && order(other, sharer) < order(id, member) {
             return Ok(DeletionOwner::Others);
         }
-        if takes_it || !sharer.object.is_deleting() || !sharer.dependents.is_empty() {
+        if takes_it || !sharer.object.is_deleting() || !sharer.users.dependents.is_empty() {
             waits.push(other.to_string());
             is_temporary |= sharer.object.is_deleting();
         }
@@ -56,7 +56,7 @@ pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result
 /// Otherwise the two would overwrite each other forever, and every change of a zone's plan is billed. The newer
 /// resource is held until the specs agree.
 pub(crate) fn ensure_specs_agree(id: &MemberId, member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
-    let sharers = member.sharers.iter().filter_map(|(other, sharer)| Some((other, sharer.found()?)));
+    let sharers = member.related.sharers.iter().filter_map(|(other, sharer)| Some((other, sharer.found()?)));
     let external = member.kind.external_id(&member.object);
     let older = sharers.filter(|(other, sharer)| {
         let object = &sharer.object;
@@ -95,12 +95,12 @@ fn order<'m>(id: &'m MemberId, member: &Member) -> (Option<jiff::Timestamp>, &'m
 /// This is `false` only if its account is missing or different, or if its only link to the object is a label in a
 /// namespace that is not allowed to use the account.
 fn shares_object(member: &Member, sharer: &Member) -> bool {
-    let account = match &sharer.account {
+    let account = match &sharer.related.account {
         Lookup::Found(account) => account,
         Lookup::Missing => return false,
         Lookup::Unread | Lookup::Unknown(_) => return true,
     };
-    let ours = member.account.found().and_then(|account| parents::account_id(account));
+    let ours = member.related.account.found().and_then(|account| parents::account_id(account));
     let is_ours = parents::account_id(account).is_none_or(|theirs| ours.is_none_or(|ours| ours == theirs));
     let shared = member.kind.external_id(&member.object);
     let is_recorded = shared.is_some() && sharer.recorded_id() == shared;

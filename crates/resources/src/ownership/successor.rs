@@ -113,14 +113,14 @@ fn login_policies(resource: &Resource) -> Option<String> {
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.
 fn needs_the_place(rule: &Member) -> bool {
-    let mut parents = rule.references.values().filter_map(|parent| parent.found());
+    let mut parents = rule.related.references.values().filter_map(|parent| parent.found());
     (rule.kind.exclusive_value().is_some() || rule.object.has_reason(Reason::TerminalError))
         && parents.all(|parent| parent.ready() == Some("True") && !parent.is_deleting())
 }
 
 fn parent_id(member: &Member) -> Option<&str> {
     let reference = member.kind.parent()?;
-    kinds::kind(reference.kind)?.shown_id(member.references.get(reference.field)?.found()?)
+    kinds::kind(reference.kind)?.shown_id(member.related.references.get(reference.field)?.found()?)
 }
 
 /// Identifies an object within a namespace, for a resource whose account is misspelled or does not exist yet.
@@ -130,7 +130,7 @@ fn asked_by_name(member: &Member) -> Option<String> {
 }
 
 fn asked_by_id(member: &Member, external: Option<&str>) -> Option<String> {
-    Some(json!([external?, account_id(member.account.found()?)?, member.partition()]).to_string())
+    Some(json!([external?, account_id(member.related.account.found()?)?, member.partition()]).to_string())
 }
 
 /// Identifies the object that a member describes.
@@ -139,11 +139,13 @@ fn asked_by_id(member: &Member, external: Option<&str>) -> Option<String> {
 /// stands in for its ID.
 fn described(member: &Member) -> Option<String> {
     let (kind, object) = (member.kind, &member.object);
-    let account = account_id(member.account.found()?)?;
+    let account = account_id(member.related.account.found()?)?;
     let mut referenced = BTreeMap::new();
     for reference in kind.references {
         let target = kinds::kind(reference.kind)?;
-        let Some(found) = member.references.get(reference.field).and_then(|it| it.found()) else { continue };
+        let Some(found) = member.related.references.get(reference.field).and_then(|it| it.found()) else {
+            continue;
+        };
         let mut found = Resource::clone(found);
         if target.hands_over() {
             let key: Vec<&Value> = target.identity.key.iter().map(|field| &found.spec[field]).collect();
@@ -199,10 +201,10 @@ pub(crate) fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) 
 /// Returns the next step for a deleted member that has a successor: write the successor's status and then its label, and
 /// remove the member's own finalizer.
 pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Option<Step> {
-    let (successor, label) = (member.successor.as_ref()?, member.kind.identity.label?);
+    let (successor, label) = (member.users.successor.as_ref()?, member.kind.identity.label?);
     let external = owned(snapshot, id, member)?;
     // A dependent whose spec has moved on to the successor cannot let go until the successor has the object.
-    let is_unused = member.dependents.len() == member.former_dependents;
+    let is_unused = member.users.dependents.len() == member.users.former_dependents;
     if member.progress.delete.handed_over || successor.has_label {
         return is_unused.then(|| release(member));
     }
@@ -276,7 +278,8 @@ fn pass_on_applied(
 /// over.
 pub(crate) fn ensure_rule_is_replaced(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let DeleteTask { member, .. } = *task;
-    let successor = member.successor.as_ref().filter(|_| !member.kind.hands_over() && is_guarded(member));
+    let successor =
+        member.users.successor.as_ref().filter(|_| !member.kind.hands_over() && is_guarded(member));
     let awaited = successor.filter(|it| it.external.is_none() && !it.is_observed && !it.needs_the_place);
     let Some(successor) = awaited else { return Ok(()) };
     let message = format!(
@@ -311,7 +314,7 @@ pub(crate) fn ensure_grace_is_over(task: &DeleteTask<'_>) -> Result<(), Hold> {
 
 /// Returns the Event for a member that gave its object away in this reconcile.
 pub(crate) fn event(member: &Member) -> Option<Event> {
-    let successor = member.successor.as_ref().filter(|_| member.progress.delete.handed_over)?;
+    let successor = member.users.successor.as_ref().filter(|_| member.progress.delete.handed_over)?;
     let note = format!("{} {} now manages the object in Cloudflare", member.kind.name, successor.key);
     Some(Event { normal: true, reason: Reason::HandedOff, note, finding: None })
 }

@@ -37,7 +37,9 @@ pub(crate) fn ensure_nothing_vanished(member: &Member) -> Result<(), Hold> {
 fn hash(member: &Member) -> String {
     let mut ids: Vec<&str> = Vec::new();
     for reference in member.kind.references {
-        let id = |(place, _)| kinds::kind(reference.kind)?.shown_id(member.references.get(&place)?.found()?);
+        let id = |(place, _)| {
+            kinds::kind(reference.kind)?.shown_id(member.related.references.get(&place)?.found()?)
+        };
         ids.extend(reference.targets(&member.object).filter_map(id));
     }
     let receipt = member.upload().into_iter().flat_map(|upload| upload.receipt.values());

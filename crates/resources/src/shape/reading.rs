@@ -24,7 +24,7 @@ pub(crate) fn id_to_refresh(member: &Member) -> Option<&str> {
     let applies = member.kind.is_shared()
         && member.is_in_teardown()
         && member.class > Class::User
-        && !(member.dependents.is_empty()
+        && !(member.users.dependents.is_empty()
             || member.progress.is_settled()
             || policy::is_paused(&member.object))
         && access::is_barred(member) == Ok(false);

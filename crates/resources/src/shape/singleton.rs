@@ -153,7 +153,12 @@ pub(crate) fn write(member: &Member, desired: &Desired) -> Option<(Method, Value
 
 /// Returns the document as it was read in this reconcile.
 fn seen(member: &Member) -> Option<&Value> {
-    member.live.seen().or_else(|| member.recorded.seen()).or_else(|| member.found.seen()?.first())
+    member
+        .cloudflare
+        .live
+        .seen()
+        .or_else(|| member.cloudflare.recorded.seen())
+        .or_else(|| member.cloudflare.found.seen()?.first())
 }
 
 fn with_entries(pointer: &str, live: Option<&Value>, entries: Value) -> Value {

@@ -68,7 +68,7 @@ pub(crate) fn stored_forms(member: &Member) -> Vec<FieldDiff> {
     let find = || {
         let context = context::for_apply(member).ok()?;
         let desired = context::desired(member, &context).ok()?;
-        let live = sub_resource::merged(member, member.live.seen()?).ok()??;
+        let live = sub_resource::merged(member, member.cloudflare.live.seen()?).ok()??;
         let live = switches::compared(member.kind, desired, &live).ok()?;
         Some((shape::of(member.kind).differences)(
             member.kind,
@@ -79,7 +79,9 @@ pub(crate) fn stored_forms(member: &Member) -> Vec<FieldDiff> {
         ))
     };
     let mut diffs = may_have_some.then(find).flatten().unwrap_or_default();
-    if let Some(pointer) = member.live.seen().and_then(|live| registration::Pointer::of(member, live)) {
+    if let Some(pointer) =
+        member.cloudflare.live.seen().and_then(|live| registration::Pointer::of(member, live))
+    {
         diffs.retain(|diff| diff.field != pointer.field.name);
     }
     diffs
@@ -102,7 +104,7 @@ fn needs_id_despite_rejection(member: &Member) -> bool {
 pub(crate) fn record_last_seen(snapshot: &Snapshot, member: &Member, status: &mut Value) {
     let kind = member.kind;
     let recorded = status.pointer(kind.identity.status).and_then(Value::as_str);
-    let live = match &member.live {
+    let live = match &member.cloudflare.live {
         _ if recorded.is_none() || policy::is_paused(&member.object) => return,
         Observed::Seen(live, _) if kind.id_of(live) == recorded => live,
         Observed::Absent(began)
@@ -119,7 +121,7 @@ pub(crate) fn record_last_seen(snapshot: &Snapshot, member: &Member, status: &mu
 
 /// Writes the status fields that mirror the Cloudflare object.
 fn mirror_object(member: &Member, status: &mut Value) {
-    let Some(live) = member.live.seen() else { return };
+    let Some(live) = member.cloudflare.live.seen() else { return };
     let live = sub_resource::merged(member, live).ok().flatten().unwrap_or(Cow::Borrowed(live));
     let identity = &member.kind.identity;
     if let (Some(external), true) = (live.pointer(identity.wire), identity.spec.is_none()) {
@@ -151,7 +153,7 @@ fn mirror_object(member: &Member, status: &mut Value) {
 
 /// Records which optional fields the spec sets.
 fn record_applied_fields(member: &Member, status: &mut Value) {
-    if member.kind.lifecycle == Lifecycle::Managed && member.live.seen().is_some() {
+    if member.kind.lifecycle == Lifecycle::Managed && member.cloudflare.live.seen().is_some() {
         let (mut set, names) = (upload::applied_fields(member), set_names(member));
         set.extend(names.iter().map(AsRef::<str>::as_ref));
         set.extend((member.kind.hooks.conversion.applied)(&member.object.spec));

@@ -52,7 +52,7 @@ fn stays_on(kind: &Kind, resource: &Resource, live: &Value) -> bool {
 }
 
 fn stays_on_for(member: &Member) -> bool {
-    member.live.seen().is_some_and(|live| stays_on(member.kind, &member.object, live))
+    member.cloudflare.live.seen().is_some_and(|live| stays_on(member.kind, &member.object, live))
 }
 
 /// Returns the desired state, with the mode on if it must stay on.
@@ -100,7 +100,7 @@ pub(crate) fn remark(member: &Member) -> Option<String> {
 pub(crate) fn condition(member: &Member, now: Timestamp) -> Option<Value> {
     let Member { kind, object, .. } = member;
     let wire = kind.field(LEVEL)?.wire;
-    let applies = match member.live.seen() {
+    let applies = match member.cloudflare.live.seen() {
         Some(live) if !is_unread(member, wire) => {
             is_on(kind, live)
                 && (has_asked_for_it(object) || asks_for_it(&object.spec) && !policy::is_observed(member))

@@ -51,7 +51,7 @@ fn recorded_fields(member: &Member) -> Vec<&str> {
 pub(crate) fn applied_fields(member: &Member) -> Vec<&str> {
     let is_new = member.progress.upload.done
         || member.kind.uploaded_at(&member.object).is_none()
-        || member.live.seen().is_some_and(|live| has_same_content(member, live));
+        || member.cloudflare.live.seen().is_some_and(|live| has_same_content(member, live));
     match member.upload() {
         Some(upload) if is_new => upload.fields.iter().map(String::as_str).collect(),
         Some(_) => recorded_fields(member),
@@ -219,6 +219,7 @@ pub(crate) fn written(member: &mut Member, part: &Part) {
         None => {
             member.progress.upload.done = true;
             member
+                .cloudflare
                 .details
                 .retain(|path, _| member.kind.content_routes().is_none_or(|route| route.settings != *path));
         }
@@ -230,7 +231,7 @@ pub(crate) fn written(member: &mut Member, part: &Part) {
 pub(crate) fn field_written(member: &mut Member, field: &Field) {
     if member.kind.content_routes().is_some() && !field.is_separate_set() {
         member.progress.upload.done = true;
-        member.live = Observed::Unread;
+        member.cloudflare.live = Observed::Unread;
     }
 }
 
@@ -323,7 +324,7 @@ pub(crate) fn ensure_may_create(task: &ApplyTask<'_>) -> Result<(), Hold> {
 pub(super) fn ensure_may_bind(member: &Member, upload: &Upload, settings: &Value) -> Result<(), Hold> {
     let mut bindings =
         (member.kind.hooks.tenancy.privileged)(&member.object.spec, upload, settings).into_iter();
-    let is_allowed = |of_type| member.account.found().is_some_and(|it| allows_binding(it, of_type));
+    let is_allowed = |of_type| member.related.account.found().is_some_and(|it| allows_binding(it, of_type));
     let Some([name, of_type]) = bindings.find(|[_, of_type]| !is_allowed(*of_type)) else { return Ok(()) };
     Err(refusal(format!(
         "the spec adds or changes the raw binding {name:?}, but the CloudflareAccount is restricted to some \
@@ -357,7 +358,7 @@ fn refusal(message: String) -> Hold {
 pub(super) fn record_receipt(member: &Member, status: &mut Value) {
     let (Some(upload), Some(status)) = (member.upload(), status.as_object_mut()) else { return };
     // Without a receipt, this cluster uploads its own secrets once it is the writer.
-    if member.live.seen().is_some_and(|live| has_unknown_secrets(member, live)) {
+    if member.cloudflare.live.seen().is_some_and(|live| has_unknown_secrets(member, live)) {
         return;
     }
     let mut references = BTreeSet::new();

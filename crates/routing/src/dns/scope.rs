@@ -18,20 +18,20 @@ pub struct ZoneScope<'a> {
     /// The zone to plan.
     pub zone: &'a Zone,
     /// Every zone of the account, this one included.
-    pub(crate) zones: &'a [Zone],
+    pub zones: &'a [Zone],
     /// The desired state of all hosts, in any zone.
-    pub(crate) desired_hosts: &'a DesiredHosts,
+    pub desired_hosts: &'a DesiredHosts,
     /// The tunnels that this kflare instance serves routes through.
     pub tunnels: &'a [TunnelName],
     /// The lowercase IDs of tunnels that Cloudflare reports as deleted.
     pub deleted_tunnels: &'a BTreeSet<String>,
     /// The template for record comments. With `None`, no comments are written.
-    pub(crate) comments: Option<&'a Template>,
+    pub comments: Option<&'a Template>,
     /// The maximum comment length, in characters, that the zone's Cloudflare plan allows.
-    pub(crate) comment_characters_max: usize,
+    pub comment_characters_max: usize,
     /// Whether wildcard hosts get a hashed ownership TXT record name, because Cloudflare rejected a `*` inside a name
     /// in this zone.
-    pub(crate) hashes_wildcards: bool,
+    pub hashes_wildcards: bool,
 }
 
 impl ZoneScope<'_> {

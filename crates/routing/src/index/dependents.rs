@@ -99,9 +99,9 @@ impl Index {
     /// object: those routes, and the deleted ones.
     #[must_use]
     pub fn former_dependents(&self, tunnel: &Member) -> usize {
-        let applies = tunnel.kind.name == TUNNEL_KIND && !tunnel.wanted_by.is_empty();
+        let applies = tunnel.kind.name == TUNNEL_KIND && !tunnel.users.wanted_by.is_empty();
         let view = applies.then(|| self.view()).flatten().unwrap_or_default();
-        let is_next = |key: &Key| tunnel.wanted_by.contains(&format!("{TUNNEL_KIND} {key}"));
+        let is_next = |key: &Key| tunnel.users.wanted_by.contains(&format!("{TUNNEL_KIND} {key}"));
         let moved = view.class_tunnels.iter().filter(|(_, named)| is_next(named)).map(|(key, _)| key);
         let all = view.exposed.iter().map(|one| &one.exposed.route.key).chain(view.released.keys());
         let deleted = all.filter(|key| self.is_deleted(key));
@@ -109,7 +109,7 @@ impl Index {
             return 0;
         }
         let former = BTreeSet::from_iter(moved.chain(deleted).map(|key| key.member().to_string()));
-        tunnel.dependents.iter().filter(|one| former.contains(*one)).count()
+        tunnel.users.dependents.iter().filter(|one| former.contains(*one)).count()
     }
 
     /// Whether a route uses or may use a tunnel. A route whose tunnel is unknown counts for every tunnel, except

@@ -129,7 +129,7 @@ impl Inputs {
                 settings.deletes,
                 &hidden,
                 cluster.external_changes,
-                member.awaited.len(),
+                member.related.awaited.len(),
             )),
             host_digests: host_digests(&sources, &holders),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
@@ -264,7 +264,7 @@ fn check_older_publishers(
 
 /// Keeps an object from changing anything unless its namespace may use the account.
 fn check_account(source: &mut Source, member: &Member, namespaces: &Namespaces) {
-    let Some(account) = member.account.found() else { return };
+    let Some(account) = member.related.account.found() else { return };
     let labels = namespaces.get(source.namespace()).cloned().map_or(Lookup::Missing, Lookup::Found);
     if namespace_lists::lists(account, source.namespace(), &labels) {
         return check_private_origins(source, account, &labels);

@@ -283,8 +283,8 @@ impl Sources {
         if object.is_deleting()
             && let Some(content) = object.status[CONTENT].as_str()
         {
-            member.followed = Lookup::Found(content.to_owned());
-        } else if member.kind.lifecycle == Lifecycle::Publishing && member.unwatched.is_some() {
+            member.related.followed = Lookup::Found(content.to_owned());
+        } else if member.kind.lifecycle == Lifecycle::Publishing && member.related.unwatched.is_some() {
             // The operator that watches its account reports on it.
             member.progress.end = Some(End::Stale);
         } else if !object.is_deleting() && uses.iter().any(|(kind, _)| *self.state(kind) == Lookup::Unread) {
@@ -296,9 +296,10 @@ impl Sources {
             match self.addresses_for(used, as_text(&object.spec["type"])) {
                 Ok(all) => {
                     let (address, remark) = choose(&all, as_text(&object.status[CONTENT]));
-                    (member.followed, member.followed_remark) = (Lookup::Found(address.to_owned()), remark);
+                    (member.related.followed, member.related.followed_remark) =
+                        (Lookup::Found(address.to_owned()), remark);
                 }
-                Err(why) => member.followed = Lookup::Unknown(why),
+                Err(why) => member.related.followed = Lookup::Unknown(why),
             }
         }
     }

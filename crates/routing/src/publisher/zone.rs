@@ -363,7 +363,7 @@ fn awaited_login(publisher: &Member, plan: &HostPlan) -> Option<String> {
         return None;
     }
     let record = json!({ "name": plan.host, "proxied": true });
-    let mut applications = publisher.awaited.iter().filter(|other| awaited::counts(publisher, other));
+    let mut applications = publisher.related.awaited.iter().filter(|other| awaited::counts(publisher, other));
     applications.find_map(|application| {
         let why = (publisher.kind.hooks.exposure.waits)(&record, &Value::Null, &application.object)?;
         Some(format!("waiting for {} to be Ready, because {why}", application.id()))

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use expect_test::expect;
 use routing::tunnel::handover::RetainedRules;
 use routing::tunnel::rule::{Source, TunnelRule};
-use routing::tunnel::rules::{self, assemble};
+use routing::tunnel::rules::assemble;
 use routing::types::Notice;
 use serde_json::Value;
 

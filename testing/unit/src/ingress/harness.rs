@@ -14,7 +14,7 @@ use routing::source::ingress::{self, SOURCE};
 use routing::tunnel::change::{Change, change};
 use routing::tunnel::handover::RetainedRules;
 use routing::tunnel::rule::{Assembled, TunnelRule};
-use routing::tunnel::rules::{self, assemble};
+use routing::tunnel::rules::assemble;
 use routing::types::backend::ServiceSpec;
 use routing::types::sources::SourceSettings;
 use routing::types::{Exposed, ExposureContext, Selection, Services, parse};

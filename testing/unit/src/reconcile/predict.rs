@@ -24,7 +24,7 @@ fn snapshot(kind: &str, object: Value, live: Value) -> Snapshot {
     let object: Resource = serde_json::from_value(object).unwrap();
     let mut member = Member::new(kinds::kind(kind).unwrap(), object, Class::User);
     if !live.is_null() {
-        member.live = Observed::Seen(live, Timestamp::UNIX_EPOCH);
+        member.cloudflare.live = Observed::Seen(live, Timestamp::UNIX_EPOCH);
     }
     Snapshot {
         unit: UnitKey::Object(id(kind)),
@@ -163,7 +163,7 @@ fn a_secret_is_known_by_its_metadata_alone() {
     let act = patch(Target::Secret, json!({"metadata": {"finalizers": ["x"]}}));
     assert_eq!(predict(&act, &snapshot), Outcome::Gone);
     let facts = SecretMetadata { secret: Lookup::Found(Resource::default()), shared: false };
-    snapshot.members.get_mut(&id("DNSRecord")).unwrap().secrets.insert(Key::new("apps", "www"), facts);
+    snapshot.members.get_mut(&id("DNSRecord")).unwrap().token.secrets.insert(Key::new("apps", "www"), facts);
     assert_eq!(object(predict(&act, &snapshot)).metadata.finalizers, ["x"]);
 }
 

@@ -52,7 +52,7 @@ pub fn place(cache: &Cache, kind: &'static Kind, key: &Key) -> Result<AccessSour
     known.fill(&mut member);
     let of_hold = |hold: Hold| format!("{}: {}", named(), hold.message);
     let account = account_of(&member).map_err(of_hold)?.to_owned();
-    let name = member.account.found().map(|account| account.key()).unwrap_or_default();
+    let name = member.related.account.found().map(|account| account.key()).unwrap_or_default();
     match token_place(&member) {
         Some(token) => Ok(AccessSource { account, token, name }),
         None => Err(format!("CloudflareAccount {name} has no token Secret: set spec.tokenSecretRef")),

@@ -22,16 +22,17 @@ pub fn users(state: &State, snapshot: &mut Snapshot) {
     }
     for (id, member) in snapshot.members.iter_mut().filter(|(_, member)| member.object.is_deleting()) {
         let (dependents, tenants) = (state.dependents(id), state.tenants(id));
-        member.has_leaving_users |= dependents.iter().chain(&tenants).any(|user| user.is_leaving);
-        member.has_leaving_neighbours = busy.get(id.key.namespace.as_str()) == Some(&true);
+        member.users.has_leaving_users |= dependents.iter().chain(&tenants).any(|user| user.is_leaving);
+        member.users.has_leaving_neighbours = busy.get(id.key.namespace.as_str()) == Some(&true);
         let deleted = member.object.metadata.deletion_timestamp;
-        member.new_dependents += dependents.iter().filter(|route| route.created > deleted).count();
-        member.dependents.extend(dependents.into_iter().map(|user| user.name));
-        member.former_dependents += state.routing.as_ref().map_or(0, |index| index.former_dependents(member));
-        member.connector = state.connector_of(id);
-        member.tenants = tenants.into_iter().map(|user| user.name).collect();
+        member.users.new_dependents += dependents.iter().filter(|route| route.created > deleted).count();
+        member.users.dependents.extend(dependents.into_iter().map(|user| user.name));
+        member.users.former_dependents +=
+            state.routing.as_ref().map_or(0, |index| index.former_dependents(member));
+        member.users.connector = state.connector_of(id);
+        member.users.tenants = tenants.into_iter().map(|user| user.name).collect();
         let others = state.cache.unwatched_users(member.kind, &member.object);
-        member.tenants.extend(others.map(|other| format!("{other} (outside --watch-selector)")));
+        member.users.tenants.extend(others.map(|other| format!("{other} (outside --watch-selector)")));
     }
 }
 

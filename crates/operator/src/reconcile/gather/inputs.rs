@@ -39,9 +39,9 @@ pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) -
             continue;
         }
         for (source, key) in needed(member) {
-            member.inputs.insert((source, key.name.to_string()), data(source, &key));
+            member.stored.inputs.insert((source, key.name.to_string()), data(source, &key));
         }
-        member.token_keys = token_keys(member, shared);
+        member.stored.token_keys = token_keys(member, shared);
     }
     let forbidden =
         found.into_iter().filter(|((source, _), read)| *source == Source::Secret && read.is_forbidden);
@@ -53,7 +53,7 @@ fn token_keys(member: &Member, shared: &Shared) -> Vec<(Key, String)> {
     let mut found = Vec::new();
     for input in member.kind.inputs.iter().filter(|input| input.source == Source::Secret) {
         for (place, secret) in input.targets(&member.object) {
-            let read = member.inputs.get(&(Source::Secret, secret.name.to_string()));
+            let read = member.stored.inputs.get(&(Source::Secret, secret.name.to_string()));
             let data = read.and_then(Lookup::found).map(Arc::as_ref);
             for (_, entry) in input.required_keys(&member.object, &place) {
                 if holds_token(&shared.lock(), &secret, entry, data) {
@@ -100,7 +100,7 @@ impl InputRead {
 /// A publisher always needs them, because they decide which namespace owns a host.
 fn needed(member: &Member) -> Vec<(Source, Key)> {
     // A member that is being deleted needs them too, because its edits are applied while the deletion waits.
-    let is_active = matches!(member.credential, Credential::Usable(_));
+    let is_active = matches!(member.token.credential, Credential::Usable(_));
     if !is_active && member.kind.lifecycle != Lifecycle::Publishing {
         return Vec::new();
     }

@@ -115,16 +115,16 @@ pub fn from_caches<'d>(
         member.is_due = !due.is_joined || !kind.traits().is_ordered;
         known.fill(&mut member);
         cache.sources.fill(&mut member);
-        member.cycle = cache.cycle(id);
-        member.awaited = known.awaited(kind);
+        member.related.cycle = cache.cycle(id);
+        member.related.awaited = known.awaited(kind);
         if private_network::needs_neighbours(&member) {
-            member.neighbours = known.all(kind);
+            member.related.neighbours = known.all(kind);
         }
-        member.namesakes = known.namesakes(&member).unwrap_or_default();
-        member.sharers = known.sharers(&member, default_deletion, kind.external_id(&member.object));
+        member.related.namesakes = known.namesakes(&member).unwrap_or_default();
+        member.related.sharers = known.sharers(&member, default_deletion, kind.external_id(&member.object));
         if kind.secret.is_some() {
             let leftovers = cache.leftover_protections().cloned();
-            member.secrets.extend(leftovers.map(|key| (key, SecretMetadata::default())));
+            member.token.secrets.extend(leftovers.map(|key| (key, SecretMetadata::default())));
         }
         Some((id.clone(), member))
     });
@@ -144,7 +144,7 @@ fn add_login_warnings(cache: &Cache, snapshot: &mut Snapshot) {
     if snapshot.members.keys().next().is_some_and(|id| id.kind == names::routing::APPLICATION_KIND) {
         let mut warnings = trace::declared::login_warnings(&cache.facts(), snapshot.members.keys());
         for (id, member) in &mut snapshot.members {
-            member.login_warning = warnings.remove(id);
+            member.related.login_warning = warnings.remove(id);
         }
     }
 }
@@ -152,7 +152,7 @@ fn add_login_warnings(cache: &Cache, snapshot: &mut Snapshot) {
 /// Renews the resources that each member may have to wait for.
 pub fn awaited(cache: &Cache, snapshot: &mut Snapshot) {
     let mut known = CacheView::new(cache);
-    snapshot.members.values_mut().for_each(|member| member.awaited = known.awaited(member.kind));
+    snapshot.members.values_mut().for_each(|member| member.related.awaited = known.awaited(member.kind));
 }
 
 /// Gives each rule that has none yet the list resources that it may have to wait for.
@@ -161,10 +161,10 @@ pub fn lists(cache: &Cache, snapshot: &mut Snapshot) {
         return;
     }
     let mut known = CacheView::new(cache);
-    for rule in snapshot.members.values_mut().filter(|rule| rule.lists.is_empty()) {
+    for rule in snapshot.members.values_mut().filter(|rule| rule.related.lists.is_empty()) {
         let mut names = rule.kind.lists(&rule.object);
         names.retain(|name| cache.has_unfilled_list(std::slice::from_ref(name)));
-        rule.lists = known.lists(&names);
+        rule.related.lists = known.lists(&names);
     }
 }
 
@@ -212,7 +212,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
     if let (true, ReadResponse::Many { items, .. }) = (reads_records, answer) {
         let records = Vec::from_iter(items.iter().filter_map(|item| Some(item["id"].as_str()?.to_owned())));
         let claims = cache.claims(names::routing::RECORD_KIND, records.iter().map(String::as_str));
-        snapshot.members.values_mut().for_each(|member| member.bound_claims.extend(claims.clone()));
+        snapshot.members.values_mut().for_each(|member| member.related.bound_claims.extend(claims.clone()));
         snapshot.publishers = model::dns::list_publishers(cache);
     }
     if kind.is_shared() {
@@ -220,7 +220,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         // Only members that might adopt one of these objects need this. A member being deleted already has its ID.
         for member in snapshot.members.values_mut().filter(|member| !member.object.is_deleting()) {
             let sharers = known.sharers(member, snapshot.deletion_default, ids.iter().map(String::as_str));
-            member.sharers.extend(sharers);
+            member.related.sharers.extend(sharers);
         }
     }
 }
@@ -228,7 +228,8 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
 /// Replaces the claims with those on the objects that the members name or have found in the list.
 pub fn renew_claims(cache: &Cache, snapshot: &mut Snapshot) {
     let Some(kind) = claiming_kind(snapshot) else { return };
-    let found = snapshot.members.values().flat_map(|member| member.found.seen().into_iter().flatten());
+    let found =
+        snapshot.members.values().flat_map(|member| member.cloudflare.found.seen().into_iter().flatten());
     let ids = snapshot.members.values().flat_map(named_ids).chain(found.filter_map(|it| kind.id_of(it)));
     let claims = cache.claims(kind.name, ids);
     snapshot.claims.clear();
@@ -270,7 +271,7 @@ pub async fn credentials(
         places.extend(place.map(|place| (id.clone(), place)));
         if member.kind.secret.is_some() {
             let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
-            let all = own.chain(member.secrets.keys().cloned());
+            let all = own.chain(member.token.secrets.keys().cloned());
             protected.extend(all.filter(|secret| member.settings.allows_secrets_in(&secret.namespace)));
         }
     }
@@ -289,8 +290,8 @@ pub async fn credentials(
         if let Some(place) = places.get(id)
             && let Some((found, token)) = credential_at(member, place, credentials, known, &reads).await
         {
-            member.credential = found;
-            member.has_placeholder =
+            member.token.credential = found;
+            member.token.has_placeholder =
                 token.as_ref().is_some_and(|(_, token)| token.is(names::TOKEN_PLACEHOLDER));
             tokens.extend(token);
         }
@@ -298,12 +299,12 @@ pub async fn credentials(
         if member.kind.secret.is_none() {
             continue;
         }
-        let leftovers: Vec<Key> = member.secrets.keys().cloned().collect();
+        let leftovers: Vec<Key> = member.token.secrets.keys().cloned().collect();
         let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
         for key in own.chain(leftovers) {
             if let Some(secret) = facts.get(&key) {
                 let shared = cache_of(&key).iter().any(|other| other != id);
-                member.secrets.insert(key, SecretMetadata { secret: secret.clone(), shared });
+                member.token.secrets.insert(key, SecretMetadata { secret: secret.clone(), shared });
             }
         }
     }
@@ -337,9 +338,9 @@ async fn protected_secrets(
 fn add_kept_secrets(member: &mut Member, reads: &BTreeMap<Key, SecretRead>) {
     let Some(row) = member.kind.issued else { return };
     let found = kept_secrets(member).filter_map(|key| Some((key.clone(), kept_as(&row, reads.get(&key)?))));
-    member.kept = found.collect();
+    member.stored.kept = found.collect();
     let is_forbidden = |key: &&Key| matches!(reads.get(key), Some(SecretRead::Forbidden(_)));
-    member.forbidden_secrets = member.kept.keys().filter(is_forbidden).cloned().collect();
+    member.stored.forbidden_secrets = member.stored.kept.keys().filter(is_forbidden).cloned().collect();
 }
 
 /// Returns the Secrets that kflare manages for a member: the desired one and any recorded under an earlier name.
@@ -381,7 +382,7 @@ pub fn asked(slice: &Slice) -> Instant {
 
 /// Returns the Secret and key that hold the token of the member's CloudflareAccount.
 fn token_place(member: &Member) -> Option<(Key, String)> {
-    let account = member.account.found()?;
+    let account = member.related.account.found()?;
     let mut kind = member.kind;
     for _ in 0..CHAIN_MAX {
         if let Some(reference) = &kind.secret {
@@ -395,13 +396,13 @@ fn token_place(member: &Member) -> Option<(Key, String)> {
 /// Returns true if the member would use its token. This avoids reading the Secret every minute for a member that is
 /// waiting for its parent or whose namespace is not allowed.
 fn needs_token(member: &mut Member, (key, entry): &(Key, String)) -> bool {
-    member.credential = Credential::Usable(CredId::new(key, entry));
+    member.token.credential = Credential::Usable(CredId::new(key, entry));
     let needs_token = if member.object.is_deleting() || member.kind.traits().is_credential {
         matches!(context::for_deletion(member), Teardown::Able(_))
     } else {
         context::for_apply(member).is_ok()
     };
-    member.credential = Credential::Unread;
+    member.token.credential = Credential::Unread;
     needs_token
 }
 

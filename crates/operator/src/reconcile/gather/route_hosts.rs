@@ -58,13 +58,13 @@ pub fn route_hosts(state: &State, snapshot: &mut Snapshot) {
         members.values().map(needed_holders).max().filter(|needed| *needed != NeededHolders::None)
     {
         let holders = listed(state.host_holders(needed).map(Arc::new));
-        members.values_mut().for_each(|member| member.host_owners.holders = holders.clone());
+        members.values_mut().for_each(|member| member.related.host_owners.holders = holders.clone());
     }
     if members.values().any(needs_rules) {
         let rules = state.routing.as_ref().map_or_else(|| Some(HostRules::default()), Index::host_rules);
         let routes = listed(rules.map(|rules| Arc::new(OfIndex(rules)) as Arc<dyn RouteHosts>));
         for member in members.values_mut().filter(|member| needs_rules(member)) {
-            member.host_owners.routes = routes.clone();
+            member.related.host_owners.routes = routes.clone();
         }
     }
 }

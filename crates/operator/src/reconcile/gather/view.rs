@@ -97,40 +97,46 @@ impl<'c> CacheView<'c> {
                 if reference.same_account
                     && let (Some(kind), Some(named)) = (kinds::kind(reference.kind), named.found())
                 {
-                    member.accounts.insert(place.clone(), self.account(kind, named));
+                    member.related.accounts.insert(place.clone(), self.account(kind, named));
                     // A name, unlike an ID, may be claimed in another account or jurisdiction.
                     if member.kind.traits().has_bindings && kind.name_id(named).is_none() {
-                        member.bound_claims.extend(self.cache.claims(kind.name, kind.shown_id(named)));
+                        member
+                            .related
+                            .bound_claims
+                            .extend(self.cache.claims(kind.name, kind.shown_id(named)));
                     }
                 }
                 // Another namespace's names are not for this one to see.
                 let is_own = key.namespace.is_empty() || key.namespace == member.object.metadata.namespace;
                 if named == Lookup::Missing && is_own {
-                    member.meant.extend(self.meant(reference.kind, &key).map(|name| (place.clone(), name)));
+                    member
+                        .related
+                        .meant
+                        .extend(self.meant(reference.kind, &key).map(|name| (place.clone(), name)));
                     if reference.kind == zone_kind() {
-                        member.host_owners.zones = self.zones(reference.kind);
+                        member.related.host_owners.zones = self.zones(reference.kind);
                     }
                 }
-                if named == Lookup::Missing && member.unwatched.is_none() {
+                if named == Lookup::Missing && member.related.unwatched.is_none() {
                     let target = MemberId { kind: reference.kind, key };
-                    member.unwatched = self.cache.is_unwatched(&target).then(|| Box::new(target));
+                    member.related.unwatched = self.cache.is_unwatched(&target).then(|| Box::new(target));
                 }
-                member.references.insert(place, named);
+                member.related.references.insert(place, named);
             }
         }
-        member.account = self.account(member.kind, &member.object);
-        member.frozen_by = self.cache.frozen_for(member).cloned().map(Box::new);
-        if member.account == Lookup::Missing && member.unwatched.is_none() {
-            member.unwatched = self.unwatched_account(member);
+        member.related.account = self.account(member.kind, &member.object);
+        member.related.frozen_by = self.cache.frozen_for(member).cloned().map(Box::new);
+        if member.related.account == Lookup::Missing && member.related.unwatched.is_none() {
+            member.related.unwatched = self.unwatched_account(member);
         }
         let namespace = &member.object.metadata.namespace;
-        member.namespace = if namespace.is_empty() {
+        member.related.namespace = if namespace.is_empty() {
             Lookup::Found(BTreeMap::new())
         } else {
             self.cache.namespace_labels(namespace)
         };
         if let Some(namespace) = access::parent_namespace(member) {
-            member.parent_namespace = self.cache.namespace_labels(namespace);
+            member.related.parent_namespace = self.cache.namespace_labels(namespace);
         }
         member.settings = Arc::clone(&self.cache.settings);
         self.fill_owners(member);
@@ -139,20 +145,20 @@ impl<'c> CacheView<'c> {
     /// Adds the resources that the spec does not name, but whose consent it needs.
     fn fill_owners(&mut self, member: &mut Member) {
         let cache = self.cache;
-        member.bound_claims.extend(name_claims::on_parent(cache, member));
+        member.related.bound_claims.extend(name_claims::on_parent(cache, member));
         for (kind, id) in grants::used_ids(member) {
             // Anyone can put an ID into a label.
             let claims = cache.claims(kind, [&*id]).into_values().flatten().filter(|claim| claim.recorded);
             if let Some(Lookup::Found(manager)) =
                 holder(&Vec::from_iter(claims)).map(|it| self.get(kind, &it.key))
             {
-                member.managers.insert(id, manager);
+                member.related.managers.insert(id, manager);
             }
         }
         if let Some(hosts) = member.kind.hosts {
-            member.host_owners.zones = self.zones(hosts.kind);
+            member.related.host_owners.zones = self.zones(hosts.kind);
             if member.kind.traits().uses_lists {
-                member.lists = self.lists(&member.kind.lists(&member.object));
+                member.related.lists = self.lists(&member.kind.lists(&member.object));
             }
         }
     }
@@ -232,7 +238,7 @@ impl<'c> CacheView<'c> {
     /// Returns the account of the member's parent, if it is outside the scope.
     fn unwatched_account(&self, member: &Member) -> Option<Box<MemberId>> {
         let reference = member.kind.parent()?;
-        let parent = member.references.get(reference.field)?.found()?;
+        let parent = member.related.references.get(reference.field)?.found()?;
         let above = kinds::kind(reference.kind)?.parent()?;
         let account = MemberId { kind: above.kind, key: above.targets(parent).next()?.1 };
         self.cache.is_unwatched(&account).then(|| Box::new(account))
@@ -244,27 +250,30 @@ impl<'c> CacheView<'c> {
             |other: &'static Kind| other.references.iter().filter(|it| it.kind == kind && it.blocks_deletion);
         for child in cache.children(kind, &key) {
             let Some(of) = kinds::kind(child.kind).filter(|of| blocking(of).next().is_some()) else {
-                member.followers.extend(kinds::kind(child.kind).and_then(|of| self.member(of, &child.key)));
+                member
+                    .users
+                    .followers
+                    .extend(kinds::kind(child.kind).and_then(|of| self.member(of, &child.key)));
                 continue;
             };
             if self.is_ignored(child, member) {
                 continue;
             }
-            member.dependents.push(child.to_string());
+            member.users.dependents.push(child.to_string());
             let is_going = cache.is_going(child);
             let is_new = cache.created(child) > member.object.metadata.deletion_timestamp;
             // In a Namespace that stays, a deletion can wait for a person forever.
-            member.has_leaving_users |= is_going
+            member.users.has_leaving_users |= is_going
                 && (cache.namespaces().get(child.key.namespace.as_str()).is_some_and(teardown::is_torn_down)
                     || cache.get(child.kind, &child.key).found().is_some_and(teardown::is_leaving));
-            member.new_dependents += usize::from(is_new && !is_going);
-            member.has_dependent_credential |= of.traits().is_credential;
+            member.users.new_dependents += usize::from(is_new && !is_going);
+            member.users.has_dependent_credential |= of.traits().is_credential;
             if let Some(Lookup::Found(child)) =
                 of.traits().has_bindings.then(|| cache.get(of.name, &child.key))
             {
                 let is_named =
                     blocking(of).flat_map(|it| it.targets(&child)).any(|(_, target)| target == key);
-                member.former_dependents += usize::from(!is_named);
+                member.users.former_dependents += usize::from(!is_named);
             }
         }
     }
@@ -273,7 +282,7 @@ impl<'c> CacheView<'c> {
     pub(super) fn fill_successors(&mut self, members: &mut BTreeMap<MemberId, Member>) {
         let (cache, mut successors) = (self.cache, Successors::default());
         let may_have_one = |member: &Member| {
-            let has_nothing = member.account == Lookup::Missing && member.external_id().is_none();
+            let has_nothing = member.related.account == Lookup::Missing && member.external_id().is_none();
             member.object.is_deleting() && member.kind.parent().is_some() && !has_nothing
         };
         let deleted = || members.values().filter(|member| may_have_one(member));
@@ -286,8 +295,8 @@ impl<'c> CacheView<'c> {
             self.member(kind, &key).iter().for_each(|candidate| successors.add(candidate));
         }
         for member in members.values_mut().filter(|member| may_have_one(member)) {
-            member.successor = successors.of(member);
-            (member.wanted_by, member.wanted_by_unready) = successors.wanting(member);
+            member.users.successor = successors.of(member);
+            (member.users.wanted_by, member.users.wanted_by_unready) = successors.wanting(member);
         }
     }
 

@@ -404,7 +404,8 @@ impl Inner {
             // The acts of one stage are predicted independently, so merge only this act's change into the stored
             // object.
             (Write::Update(..), Some(known)) => {
-                let change = object::difference(member.live.seen().unwrap_or(&Value::Null), result);
+                let change =
+                    object::difference(member.cloudflare.live.seen().unwrap_or(&Value::Null), result);
                 change.iter().for_each(|change| merge(known, change));
             }
             (_, known) => *known = Some(result.clone()),
@@ -414,12 +415,12 @@ impl Inner {
 
 fn place(member: &Member) -> Collection {
     let parent = member.kind.parent().and_then(|reference| {
-        let parent = member.references.get(reference.field)?.found()?;
+        let parent = member.related.references.get(reference.field)?.found()?;
         kinds::kind(reference.kind)?.shown_id(parent)
     });
     let scope = match member.named_parent() {
         Some((kind, named)) => {
-            let account = || kinds::kind(kind.parent()?.kind)?.shown_id(member.account.found()?);
+            let account = || kinds::kind(kind.parent()?.kind)?.shown_id(member.related.account.found()?);
             format!("/{}{}", account().unwrap_or_default(), kind.partition(named))
         }
         None => member.kind.partition(&member.object),

@@ -122,7 +122,8 @@ impl Inner {
         let (Request::Cloudflare { call, .. }, [part]) = (&act.request, act.parts.as_slice()) else { return };
         let Some(member) = snapshot.members.get(&part.member) else { return };
         let Some(routes) = member.kind.content_routes() else { return };
-        let before = member.details.get(routes.settings).and_then(|it| it.seen()?["bindings"].as_array());
+        let before =
+            member.cloudflare.details.get(routes.settings).and_then(|it| it.seen()?["bindings"].as_array());
         let mut settings = call.body.clone();
         let bindings = settings.as_mut().and_then(|it| it.get_mut("bindings")?.as_array_mut());
         for binding in bindings.into_iter().flatten().filter(|it| it["type"] == "inherit") {
@@ -147,7 +148,7 @@ impl Inner {
 
     /// Remembers a simulated create of an object that has a hostname.
     pub(super) fn note_create(&mut self, member: &model::member::Member, id: &str, object: &Value) {
-        let parent = member.kind.parent().and_then(|it| member.references.get(it.field)?.found());
+        let parent = member.kind.parent().and_then(|it| member.related.references.get(it.field)?.found());
         if let Some(parent) =
             parent.filter(|parent| (member.kind.hooks.tenancy.host)(object, parent).is_some())
         {

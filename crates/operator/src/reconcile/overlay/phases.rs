@@ -97,7 +97,7 @@ impl Inner {
         let UnitKey::Phase { phase, .. } = snapshot.unit else { return };
         let (entry_point, order) = self.phases.entry(snapshot.unit.clone()).or_insert_with(|| {
             let mut zones = snapshot.members.values().filter_map(|member| {
-                member.references.get(member.kind.parent()?.field)?.found()?.spec_str("/name")
+                member.related.references.get(member.kind.parent()?.field)?.found()?.spec_str("/name")
             });
             let (zone, before) =
                 (zones.next().unwrap_or_default().to_owned(), snapshot.phase.entry_point.seen());

@@ -50,7 +50,7 @@ impl<'t> Target<'t> {
 fn existing_id<'t>(task: &ApplyTask<'t>, step: &'t Result<Step, Hold>) -> Option<&'t str> {
     let ApplyTask { member, context, desired, .. } = *task;
     let kind = member.kind;
-    if let Some(id) = member.live.seen().and_then(|live| kind.id_of(live)) {
+    if let Some(id) = member.cloudflare.live.seen().and_then(|live| kind.id_of(live)) {
         return Some(id);
     }
     match step {
@@ -59,7 +59,7 @@ fn existing_id<'t>(task: &ApplyTask<'t>, step: &'t Result<Step, Hold>) -> Option
         }
         Ok(Step::Done) => member.external_id(),
         Err(hold) if hold.reason == Reason::AlreadyExists => {
-            let mut found = member.found.seen()?.iter();
+            let mut found = member.cloudflare.found.seen()?.iter();
             kind.id_of(found.find(|object| full_key(member, object, &context.parents) == desired.key)?)
         }
         _ => None,
@@ -89,7 +89,7 @@ pub(crate) fn guard(
     let conflict = conflict(registry, member, &target, &situation);
 
     // The cached registry is enough only for an object that needs nothing.
-    let is_acquiring = !target.is_recorded && (target.exists || member.found.seen().is_some());
+    let is_acquiring = !target.is_recorded && (target.exists || member.cloudflare.found.seen().is_some());
     let is_changing = (target.is_changed && !member.progress.create.done) || !changes.is_empty();
     if !member.progress.registry.is_fresh && (is_acquiring || is_changing || conflict.is_some()) {
         return Ok(Step::Registry(RegistryRequest::fresh()));

@@ -157,7 +157,7 @@ fn is_confirmed(registry: &Registry, member: &Member, object: u64) -> bool {
 }
 
 fn ids_to_delete(member: &Member) -> impl Iterator<Item = &str> {
-    let live = member.live.seen().and_then(|live| member.kind.id_of(live));
+    let live = member.cloudflare.live.seen().and_then(|live| member.kind.id_of(live));
     [member.external_id(), member.recorded_id(), live].into_iter().flatten()
 }
 

@@ -10,8 +10,9 @@ use model::{Member, context, namespace_lists, policy};
 /// Returns the owner in `kflare.dev/take-from`, if the member's namespace may use the account.
 pub(crate) fn take_from(member: &Member) -> Option<&str> {
     let owner = member.object.annotation(names::TAKE_FROM)?;
-    let account = member.account.found()?;
-    namespace_lists::lists(account, &member.object.metadata.namespace, &member.namespace).then_some(owner)
+    let account = member.related.account.found()?;
+    namespace_lists::lists(account, &member.object.metadata.namespace, &member.related.namespace)
+        .then_some(owner)
 }
 
 /// Returns the [`Entry::object`] for the member's object with this ID.

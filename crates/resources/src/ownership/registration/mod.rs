@@ -31,14 +31,14 @@ pub(crate) use self::standby::{await_senior, guard_move, writer};
 /// Returns an account's warning about its registry.
 pub(crate) fn remark(account: &Member) -> Option<String> {
     let Some(registry) = account.registry.as_deref() else {
-        return account.ignored_registry.as_deref().map(str::to_owned);
+        return account.related.ignored_registry.as_deref().map(str::to_owned);
     };
     // Other kinds share the registry, but only the kind with the token reports on it.
     account.kind.secret?;
     match registry.failure().or_else(|| registry.loss()) {
-        None if !account.settings.observes_only => {
-            registry.sibling_warning().or_else(|| account.ignored_registry.as_deref().map(str::to_owned))
-        }
+        None if !account.settings.observes_only => registry
+            .sibling_warning()
+            .or_else(|| account.related.ignored_registry.as_deref().map(str::to_owned)),
         failure => failure,
     }
 }
@@ -55,7 +55,7 @@ pub(crate) fn has_peers(account: &Member) -> bool {
     match &account.registry {
         _ if account.kind.secret.is_none() => false,
         Some(registry) => registry.has_peers(),
-        None if matches!(account.credential, Credential::Usable(_)) => false,
+        None if matches!(account.token.credential, Credential::Usable(_)) => false,
         None => account.object.condition_of(kinds::names::HAS_PEERS).is_some(),
     }
 }

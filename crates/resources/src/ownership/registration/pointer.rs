@@ -38,7 +38,8 @@ pub(crate) enum Serving<'m> {
 /// Returns the registry and the ID of the member's tunnel, if its object follows the traffic.
 fn own_tunnel(member: &Member) -> Option<(&Registry, &str)> {
     let (registry, (reference, _)) = (member.registry.as_deref()?, member.kind.tunnel_target()?);
-    let id = kinds::kind(reference.kind)?.shown_id(member.references.get(reference.field)?.found()?)?;
+    let id =
+        kinds::kind(reference.kind)?.shown_id(member.related.references.get(reference.field)?.found()?)?;
     (!policy::is_observed(member)).then_some((registry, id))
 }
 

@@ -204,7 +204,7 @@ pub(crate) fn left_beside(snapshot: &Snapshot, member: &Member) -> Option<Event>
     }
     let registry = member.registry.as_deref()?;
     let desired = member.desired.get()?.as_ref().ok()?;
-    for object in member.found.seen()? {
+    for object in member.cloudflare.found.seen()? {
         let Some(id) = member.kind.id_of(object) else { continue };
         let is_similar = (member.kind.hooks.adoption.may_overwrite)(&desired.canonical, object);
         let is_wanted = snapshot.other_holder(&member.id(), id).is_some()

@@ -81,8 +81,8 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
                 (member.progress.create.done, member.progress.update.missed) = (true, None);
                 member.progress.upload.done = is_upload;
                 sub_resource::created(member, now);
-                member.issued = Observed::Unread;
-                member.live = Observed::Seen(result, now);
+                member.cloudflare.issued = Observed::Unread;
+                member.cloudflare.live = Observed::Seen(result, now);
             }
             None => {
                 member.progress.hold =
@@ -110,7 +110,8 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
             let shows = member.kind.id_of(&result) == member.kind.external_id(&member.object);
             // If each field is patched in a separate concurrent call, no single response shows all changes.
             let alone = member.kind.routes.update != Update::PatchEach && !is_read_back;
-            member.live = if shows && alone { Observed::Seen(result, now) } else { Observed::Unread };
+            member.cloudflare.live =
+                if shows && alone { Observed::Seen(result, now) } else { Observed::Unread };
         }
         Write::Delete(external) => deleted(member, external, now),
         Write::Displace(_, record) => member.progress.create.displaced.push(record.clone()),
@@ -162,7 +163,7 @@ fn refresh_lookups(snapshot: &mut Snapshot, act: &Act) {
     let changed: BTreeMap<String, Value> = changed
         .filter_map(|part| {
             let member = snapshot.members.get(&part.member)?;
-            let live = member.live.seen()?;
+            let live = member.cloudflare.live.seen()?;
             Some((member.kind.id_of(live)?.to_owned(), live.clone()))
         })
         .collect();
@@ -170,7 +171,7 @@ fn refresh_lookups(snapshot: &mut Snapshot, act: &Act) {
         return;
     }
     for member in snapshot.members.values_mut() {
-        let Observed::Seen(found, _) = &mut member.found else { continue };
+        let Observed::Seen(found, _) = &mut member.cloudflare.found else { continue };
         for object in found {
             let now = member.kind.id_of(object).and_then(|id| changed.get(id));
             if let Some(now) = now.cloned() {
@@ -185,19 +186,20 @@ pub(crate) fn claimed(member: &mut Member) {
     let Some(external) = member.external_id().map(str::to_owned) else { return };
     let is_it = |object: &&Value| member.kind.id_of(object) == Some(&external);
     if member.progress.create.done && is_read_after_write(member) {
-        member.live = Observed::Unread;
+        member.cloudflare.live = Observed::Unread;
         return;
     }
     // Keep the response to kflare's own write, which is newer than the lookup result.
-    if member.live.seen().as_ref().is_some_and(is_it) {
+    if member.cloudflare.live.seen().as_ref().is_some_and(is_it) {
         return;
     }
-    let found = match &member.found {
+    let found = match &member.cloudflare.found {
         Observed::Seen(found, began) => found.iter().find(is_it).map(|object| (object, *began)),
         _ => None,
     };
     let found = found.filter(|_| !member.needs_own_read());
-    member.live = found.map_or(Observed::Unread, |(object, began)| Observed::Seen(object.clone(), began));
+    member.cloudflare.live =
+        found.map_or(Observed::Unread, |(object, began)| Observed::Seen(object.clone(), began));
 }
 
 /// Keeps what the guards of a write could not check for its Event. Once the write is absorbed, they no longer apply.

@@ -60,12 +60,13 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
     if let Some(other) = equal.clone().find_map(claimant).filter(|_| !equal.any(is_named)) {
         return Err(conflict(snapshot, id, other));
     }
-    let has_key = member.live.seen().is_some_and(|live| is_named(live) && key_of(live) == desired.key);
+    let has_key =
+        member.cloudflare.live.seen().is_some_and(|live| is_named(live) && key_of(live) == desired.key);
     if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| is_rival(other) && !has_key) {
         return Err(conflict(snapshot, id, other));
     }
     if let Some(why) =
-        candidates.iter().chain(member.live.seen()).find_map(member.kind.hooks.checks.incompatible)
+        candidates.iter().chain(member.cloudflare.live.seen()).find_map(member.kind.hooks.checks.incompatible)
     {
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
@@ -150,7 +151,7 @@ fn mention_sharer(task: &ApplyTask<'_>, free: &[&Value], mut hold: Hold) -> Hold
 /// reads yet. In that case this returns a temporary hold so that the lookup is retried. Once the read lag has passed it
 /// returns `Ok`, so that a real conflict is reported promptly.
 fn wait_for_read_lag(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Result<(), Hold> {
-    let (Observed::Seen(_, began) | Observed::Absent(began)) = member.found else { return Ok(()) };
+    let (Observed::Seen(_, began) | Observed::Absent(began)) = member.cloudflare.found else { return Ok(()) };
     let by_us = snapshot.memory.written.contains_key(id);
     let by_another = matches!(member.progress.create.intent, Intent::Again(_));
     if !(by_us || by_another) || !lag::may_lag(&snapshot.memory, id, began) {
@@ -177,7 +178,7 @@ fn adopt_named(
     free: &[&Value],
 ) -> Result<Option<Step>, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
-    match if replaces_own(member, external) { &member.to_adopt } else { &member.live } {
+    match if replaces_own(member, external) { &member.cloudflare.to_adopt } else { &member.cloudflare.live } {
         Observed::Seen(live, _) if !is_below(member.kind, live, context.parent) => {
             let parent = member.kind.parent().map_or("parent", |parent| parent.kind);
             Err(Hold::new(

@@ -30,12 +30,12 @@ pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     if !parent_read::has_tunnels(member)? {
         return Ok(Step::Reading);
     }
-    let made = member.live.seen().filter(|_| member.progress.create.has_begun());
+    let made = member.cloudflare.live.seen().filter(|_| member.progress.create.has_begun());
     let made = made.and_then(|live| member.kind.id_of(live));
     if let Some(external) = made.or_else(|| singleton::named_id(member, context)) {
         ensure_no_conflict(snapshot, id, external)?;
         claim::ensure_valid_id(member, external)?;
-        match &member.live {
+        match &member.cloudflare.live {
             Observed::Unread => return Ok(Step::Reading),
             Observed::Failed(fault) => {
                 return Err(hold_from_fault(member, fault, &format!("read {}", named(member, external))));
@@ -122,7 +122,7 @@ fn resolve_create_intent(task: &ApplyTask<'_>, external: &str) -> Result<Option<
     if intent.is_harmless(desired) || member.kind.identity.renames && desired.rejects_duplicates {
         return Ok(Some(clear_create_intent(member)));
     }
-    let began = match &member.found {
+    let began = match &member.cloudflare.found {
         Observed::Unread if member.progress.create.has_begun() => return Ok(None),
         Observed::Unread => return Ok(Some(Step::Reading)),
         Observed::Failed(fault) => {

@@ -58,7 +58,7 @@ impl<'p> Probe<'p> {
     /// Returns the object, unless it is gone. Only its own read can show that, and no 404 from another endpoint.
     fn object(&self) -> Result<Option<&'p Value>, Doubt> {
         let is_read = self.member.external_id() == Some(self.external);
-        match &self.member.live {
+        match &self.member.cloudflare.live {
             Observed::Seen(live, _) if is_read => Ok(Some(live)),
             Observed::Absent(_) if is_read => Ok(None),
             Observed::Failed(fault) if is_read => Err(Doubt::Failed(fault.clone())),

@@ -58,7 +58,7 @@ pub(super) fn update(
 ) -> Result<Step, Hold> {
     let member = task.member;
     if needs_list(member) {
-        match &member.found {
+        match &member.cloudflare.found {
             Observed::Unread => return Ok(Step::Reading),
             Observed::Failed(fault) => {
                 return Err(hold_from_fault(member, fault, "list the other applications"));

@@ -36,7 +36,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     if !policy::is_observed(member) && member.kind.once().is_none() {
         issued_secret::is_free(member)?;
     }
-    let (candidates, began) = match &member.found {
+    let (candidates, began) = match &member.cloudflare.found {
         Observed::Seen(found, began) => (found.as_slice(), Some(*began)),
         Observed::Absent(began) => (&[][..], Some(*began)),
         Observed::Unread if needs_no_lookup(member, desired) || is_named(member) => (&[][..], None),
@@ -61,7 +61,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     {
         return Ok(step);
     }
-    if member.kind.hosts.is_some() && member.live.seen().is_none() {
+    if member.kind.hosts.is_some() && member.cloudflare.live.seen().is_none() {
         host_claims::ensure_free(member, &Value::Null)?;
     }
     let over = |intent: &CreateIntent| only_refused || began.is_some_and(|began| intent.is_over(began));
@@ -69,7 +69,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     if let Some(former) = CreateIntent::former_key(member, desired) {
         standing.to_mut().retain(|object| full_key(member, object, &context.parents) != former);
     }
-    if let Some(object) = standing.first().or(member.live.seen())
+    if let Some(object) = standing.first().or(member.cloudflare.live.seen())
         && let Some(step) = balancing::before_adoption(task, object)?
     {
         return Ok(step);

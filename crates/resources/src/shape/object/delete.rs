@@ -50,7 +50,7 @@ fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
     if !access::depends_on_object(member) {
         return Ok(None);
     }
-    match &member.live {
+    match &member.cloudflare.live {
         _ if member.external_id() != Some(external) || !is_id_of(member.kind, external) => {
             Ok(Some(release(member)))
         }
@@ -102,10 +102,10 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
             || member.kind.id_of(live) == Some(external)
                 && (member.kind.hooks.checks.incompatible)(live).is_some()
     };
-    if member.live.seen().or(member.recorded.seen()).is_some_and(is_foreign) {
+    if member.cloudflare.live.seen().or(member.cloudflare.recorded.seen()).is_some_and(is_foreign) {
         return Ok(release(member));
     }
-    if let (Observed::Absent(began), true) = (&member.live, member.kind.fails_if_absent) {
+    if let (Observed::Absent(began), true) = (&member.cloudflare.live, member.kind.fails_if_absent) {
         return lag::recently_written(snapshot, id, *began).map(|()| release(member));
     }
     if let Some(step) = losses::ensure_nothing_else_is_lost(task)? {
@@ -121,7 +121,8 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     }
     let step = delete(member, context, external, proof_of(member, external));
     // A read that shows nothing to reset may predate kflare's last write.
-    if let (Step::Kubernetes(..), Observed::Seen(_, began) | Observed::Absent(began)) = (&step, &member.live)
+    if let (Step::Kubernetes(..), Observed::Seen(_, began) | Observed::Absent(began)) =
+        (&step, &member.cloudflare.live)
         && snapshot.memory.written.contains_key(id)
     {
         lag::recently_written(snapshot, id, *began)?;
@@ -141,7 +142,7 @@ fn hidden(member: &Member, external: &str, hold: &Hold) -> Result<Step, Hold> {
         return if noted { Ok(clear_deleting(member)) } else { Err(hold.clone()) };
     }
     let is_it = |object: &Value| member.kind.id_of(object) == Some(external);
-    match &member.found {
+    match &member.cloudflare.found {
         _ if member.is_young => Err(hold.clone()),
         Observed::Unread => Ok(Step::Reading),
         Observed::Absent(_) => Ok(release(member)),
@@ -158,7 +159,7 @@ fn delete_unrecorded(
     intent: &CreateIntent,
 ) -> Result<Step, Hold> {
     let DeleteTask { snapshot, id, member, now } = *task;
-    let began = match &member.found {
+    let began = match &member.cloudflare.found {
         Observed::Unread => return Ok(Step::Reading),
         Observed::Failed(fault) => {
             return Err(hold_from_fault(member, fault, "look up the object to delete"));

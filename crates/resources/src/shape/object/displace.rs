@@ -67,7 +67,8 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
     };
     let Some(host) = desired.key_parts.values().next() else { return Ok(None) };
     let zone = Zone { id: zone_id.to_owned(), name: zone_name(records, context) };
-    let live = Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
+    let live =
+        Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.related.bound_claims)));
     let zone = ZoneRecords::new(&zone, &live);
     let in_the_way = zone.addresses(host);
     let is_left = |item: &&Value| {

@@ -34,13 +34,13 @@ pub(super) fn named(member: &Member) -> Result<IdSource, Hold> {
     }
     let Some(external) = id_to_verify else { return Ok(IdSource::By(claimed, intent)) };
     if recorded.as_deref() == Some(external) {
-        return Ok(if may_delete(member, &member.live, external)? {
+        return Ok(if may_delete(member, &member.cloudflare.live, external)? {
             IdSource::By(claimed, intent)
         } else {
             IdSource::Unread
         });
     }
-    match &member.live {
+    match &member.cloudflare.live {
         _ if claim::ensure_valid_id(member, external).is_err() => by_status(member, recorded, intent),
         Observed::Unread => Ok(IdSource::Unread),
         Observed::Seen(live, _) if claim::matches_spec(member, live)? => Ok(IdSource::By(claimed, intent)),
@@ -62,7 +62,7 @@ fn by_status(
 ) -> Result<IdSource, Hold> {
     let is_seen_first = member.kind.is_seen_first() && !member.progress.delete.done;
     if let Some(external) = recorded.as_deref().filter(|_| is_seen_first)
-        && !may_delete(member, &member.recorded, external)?
+        && !may_delete(member, &member.cloudflare.recorded, external)?
     {
         return Ok(IdSource::Unread);
     }

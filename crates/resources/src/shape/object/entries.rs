@@ -64,7 +64,9 @@ pub(crate) fn removal(
     external: &str,
     desired: Option<&Desired>,
 ) -> Result<Option<Step>, Hold> {
-    let Some(live) = member.live.seen().filter(|_| lists(member).next().is_some()) else { return Ok(None) };
+    let Some(live) = member.cloudflare.live.seen().filter(|_| lists(member).next().is_some()) else {
+        return Ok(None);
+    };
     let Some(live) = sub_resource::merged(member, live)? else { return Ok(Some(Step::Reading)) };
     let all = |it: &Field| FieldDiff { field: it.name, from: json!(live.pointer(it.wire)), to: json!([]) };
     let diffs = match desired {

@@ -58,7 +58,8 @@ struct Sites<'s> {
 
 impl<'s> Sites<'s> {
     fn of(snapshot: &'s Snapshot, member: &'s Member, context: &'s Context<'s>) -> Option<Self> {
-        let live = member.live.seen().filter(|live| member.kind.id_of(live) == member.external_id())?;
+        let live =
+            member.cloudflare.live.seen().filter(|live| member.kind.id_of(live) == member.external_id())?;
         Some(Self { pointer: Pointer::of(member, live)?, reads: Reads::new(snapshot, member, context) })
     }
 
@@ -228,7 +229,13 @@ impl<'s> Sites<'s> {
     fn point_at(&self, tunnel: &str, cause: String) -> Result<Step, Hold> {
         let (Reads { member, context, .. }, field) = (&self.reads, self.pointer.field);
         let external = member.external_id().unwrap_or_default();
-        let from = member.live.seen().and_then(|live| live.pointer(field.wire)).cloned().unwrap_or_default();
+        let from = member
+            .cloudflare
+            .live
+            .seen()
+            .and_then(|live| live.pointer(field.wire))
+            .cloned()
+            .unwrap_or_default();
         let to =
             json!(from.as_str().unwrap_or_default().to_ascii_lowercase().replace(&self.pointer.at, tunnel));
         let mut body = json!({});
@@ -323,7 +330,7 @@ pub(crate) fn before_deletion(
     let Some(context) = context.filter(|_| is_due) else {
         return registration::before_deletion(member, Peers::Protect);
     };
-    match &member.live {
+    match &member.cloudflare.live {
         Observed::Unread => return Ok(Some(Step::Reading)),
         Observed::Failed(fault) => {
             return Err(hold_from_fault(member, fault, "read the object before deleting it"));

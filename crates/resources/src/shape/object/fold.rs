@@ -35,37 +35,38 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
         ReadTarget::Item => {
             each(snapshot, read, |member| {
                 let asked = member.external_id().or(member.object.annotation(names::ADOPT_ID));
-                member.live = item_seen(member, asked, &answer, began);
+                member.cloudflare.live = item_seen(member, asked, &answer, began);
             });
             lag::reserve_unlisted_keys(snapshot, &read.members);
         }
         ReadTarget::Recorded => {
             each(snapshot, read, |member| {
                 let asked = member.recorded_id();
-                member.recorded = item_seen(member, asked, &answer, began);
+                member.cloudflare.recorded = item_seen(member, asked, &answer, began);
             });
         }
         ReadTarget::ToAdopt => each(snapshot, read, |member| {
-            member.to_adopt = item_seen(member, member.object.annotation(names::ADOPT_ID), &answer, began);
+            member.cloudflare.to_adopt =
+                item_seen(member, member.object.annotation(names::ADOPT_ID), &answer, began);
         }),
         ReadTarget::Detail(path) => {
             let placeholder = snapshot.deletions.simulated.as_ref().map(|_| format!("{STAND_IN}~~~"));
             each(snapshot, read, |member| {
-                member.details.insert(path, own_detail(member, path, &answer, began));
+                member.cloudflare.details.insert(path, own_detail(member, path, &answer, began));
                 tunnel_names::listed(member, path, placeholder.as_deref());
             });
             sub_resource::end_turn(snapshot);
         }
         ReadTarget::Verify => each(snapshot, read, |member| {
-            member.verified = match answer.clone() {
+            member.cloudflare.verified = match answer.clone() {
                 ReadResponse::One(value) => Observed::Seen(value, began),
                 ReadResponse::Many { .. } => Observed::Failed(unexpected_response()),
                 ReadResponse::Failed(fault) => Observed::Failed(fault),
             };
         }),
-        ReadTarget::Issued => {
-            each(snapshot, read, |member| member.issued = issued_secret::seen(member, answer.clone(), began))
-        }
+        ReadTarget::Issued => each(snapshot, read, |member| {
+            member.cloudflare.issued = issued_secret::seen(member, answer.clone(), began)
+        }),
         ReadTarget::Lookup => fold_lookup(snapshot, read, &answer, began),
         _ => {}
     }
@@ -167,7 +168,7 @@ fn fold_lookup(snapshot: &mut Snapshot, read: &Read, answer: &ReadResponse, bega
         if let ReadResponse::Many { items, .. } = answer { items.iter().collect() } else { Vec::new() };
     let (mut keys, mut addresses) = (LooseKeys::default(), None);
     each(snapshot, read, |member| {
-        member.found = lookup_seen(member, (answer, &parsed), &mut keys, began);
+        member.cloudflare.found = lookup_seen(member, (answer, &parsed), &mut keys, began);
         if let ReadResponse::Many { items, .. } = answer {
             note_former_objects(member, items.iter());
             if covered::applies(member) {

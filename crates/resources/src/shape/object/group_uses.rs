@@ -13,7 +13,7 @@ use super::reads::Reads;
 fn read(reads: &mut Reads<'_>) -> Effect {
     let member = reads.member;
     if !unresolved::depends_on_uses(member, reads.context) {
-        return member.live.seen().map_or(Effect::Admits, Effect::of_policy);
+        return member.cloudflare.live.seen().map_or(Effect::Admits, Effect::of_policy);
     }
     let objects = [GROUP_KIND, POLICY_KIND, APPLICATION_KIND].map(|kind| reads.list(kind, None));
     Effect::of_group(member.external_id().unwrap_or_default(), &objects.concat())

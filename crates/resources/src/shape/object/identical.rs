@@ -26,7 +26,7 @@ fn candidate<'m>(
         // kflare chose this name, so an equal object belongs to another cluster.
         && !member.object.metadata.labels.contains_key(kinds::names::gateway::TUNNEL_LABEL)
         && !kinds::names::is_login(&member.object);
-    let found = member.found.seen().filter(|_| applies)?;
+    let found = member.cloudflare.found.seen().filter(|_| applies)?;
     let mut equal = found.iter().filter(|object| full_key(member, object, &context.parents) == desired.key);
     let is_free = |object: &&Value| {
         snapshot.claims.get(member.kind.id_of(object).unwrap_or_default()).is_none_or(Vec::is_empty)

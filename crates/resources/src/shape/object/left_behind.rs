@@ -19,7 +19,8 @@ pub(super) fn without(
     }
     // The zone's name matters only for the hashed TXT records of routes, whose CNAMEs have a comment too.
     let zone = Zone { id: parent.unwrap_or_default().to_owned(), name: String::new() };
-    let live = Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
+    let live =
+        Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.related.bound_claims)));
     let records = ZoneRecords::new(&zone, &live);
     let own = member.external_id().map(str::to_ascii_lowercase);
     for record in live.iter().filter(|record| record.tunnel() == own) {

@@ -46,8 +46,8 @@ pub(crate) fn exists(kind: &Kind, object: &Value) -> bool {
 
 /// Keeps the objects of a whole list that a lost cluster held for the member, unless the lookup by key has found one.
 pub(super) fn note_former_objects(member: &mut Member, list: impl Iterator<Item = Value>) {
-    if member.live.seen().is_some()
-        || member.found.seen().into_iter().flatten().any(|item| is_held(member, item))
+    if member.cloudflare.live.seen().is_some()
+        || member.cloudflare.found.seen().into_iter().flatten().any(|item| is_held(member, item))
     {
         return;
     }
@@ -160,7 +160,7 @@ impl List {
                 }
             }
             if matches!(part.write, Write::Create(_) | Write::Update(..)) {
-                self.items.push(&member.live.seen()?.to_string());
+                self.items.push(&member.cloudflare.live.seen()?.to_string());
                 self.index(member, self.items.len() - 1)?;
             }
         }
@@ -193,14 +193,14 @@ impl List {
         let Member { kind, object, .. } = &*member;
         let may_be_adopted =
             policy::is_adopted(kind, object) || policy::adoption(object) != Ok(Adoption::Never);
-        if !may_be_adopted && member.found.seen().is_none() {
+        if !may_be_adopted && member.cloudflare.found.seen().is_none() {
             return;
         }
         let all = self.rivals.get_or_init(|| {
             let texts = Vec::from_iter((0..self.items.len()).filter_map(|at| self.items.text(at)));
             (kind.hooks.adoption.rivals)(&texts, &parents::found_parents(member))
         });
-        let found = member.found.seen().into_iter().flatten().filter_map(|it| kind.id_of(it));
+        let found = member.cloudflare.found.seen().into_iter().flatten().filter_map(|it| kind.id_of(it));
         let own = kind.external_id(object);
         let ids = found.chain(own).chain(object.annotation(kinds::names::ADOPT_ID));
         let ids = ids.filter(|id| may_be_adopted || Some(*id) != own);
@@ -224,13 +224,13 @@ impl List {
                 || self.has_neighbours(member)
                 || reading_context(member).is_ok_and(|context| has_new_key(member, &context, &item));
             if !member.needs_own_read() {
-                member.live = Observed::Seen(item, began);
+                member.cloudflare.live = Observed::Seen(item, began);
             }
             if !needs_key {
                 return;
             }
         } else if external.is_some() && one_page && member.kind.routes.read_by_list {
-            member.live = Observed::Absent(began);
+            member.cloudflare.live = Observed::Absent(began);
         }
         let Ok(context) = reading_context(member) else { return };
         let Ok(desired) = context::desired(member, &context) else { return };
@@ -255,9 +255,9 @@ impl List {
                 || registration::is_left_behind(member, item)
         });
         if !matching.is_empty() && (exact || one_page || needs_no_lookup(member, desired)) {
-            member.found = Observed::Seen(matching, began);
+            member.cloudflare.found = Observed::Seen(matching, began);
         } else if one_page {
-            member.found = Observed::Absent(began);
+            member.cloudflare.found = Observed::Absent(began);
         }
         note_former_objects(member, self.by_id.0.iter().filter_map(|(_, at)| self.items.get(*at)));
     }

@@ -42,7 +42,11 @@ fn find(
     external: &str,
     with_users: bool,
 ) -> Losses {
-    let live = if member.recorded == Observed::Unread { &member.live } else { &member.recorded };
+    let live = if member.cloudflare.recorded == Observed::Unread {
+        &member.cloudflare.live
+    } else {
+        &member.cloudflare.recorded
+    };
     // A deletion gets past a failed read of such an object only to repeat a delete that had passed the guards.
     if member.kind.is_seen_first() && live.seen().is_none() {
         return Losses::default();
@@ -411,14 +415,14 @@ pub(crate) fn guarded_for_others<'m>(snapshot: &Snapshot, member: &'m Member) ->
         !(losses.users.is_empty() && losses.referrers.is_empty() && losses.opened.is_none())
     };
     member.recorded_id().filter(|external| {
-        (!member.wanted_by_unready.is_empty()
+        (!member.users.wanted_by_unready.is_empty()
             || member.is_wanted_balancer()
-            || member.host_successor.is_some()
+            || member.users.host_successor.is_some()
             || policy::protected(member).is_some()
             || !snapshot.deletions.responses.is_empty() && is_used())
             && is_guarded(member)
             && member.kind.hands_over()
-            && member.tenants.is_empty()
+            && member.users.tenants.is_empty()
             && member.external_id() == Some(external)
             && is_id_of(member.kind, external)
             && member.object.annotation(names::CREATING).is_none()
@@ -431,7 +435,7 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
     let mut losses = losses(snapshot, member);
     losses
         .objects
-        .retain(|lost| !member.followers.iter().any(|follower| restores(snapshot, follower, &lost.id)));
+        .retain(|lost| !member.users.followers.iter().any(|follower| restores(snapshot, follower, &lost.id)));
     if !losses.pending.is_empty() {
         return Ok(Some(Step::Reading));
     }

@@ -30,7 +30,7 @@ pub(super) fn desired(member: &Member) -> Option<&Desired> {
 }
 
 pub(super) fn zone_name(member: &Member) -> String {
-    let zone = member.kind.parent().and_then(|parent| member.references.get(parent.field)?.found());
+    let zone = member.kind.parent().and_then(|parent| member.related.references.get(parent.field)?.found());
     canonical(zone.map_or("", |zone| text(&zone.spec, "name")))
 }
 
@@ -41,15 +41,15 @@ fn leads_to_web_only(record: &Value) -> bool {
 /// Whether the member may be about to give up its name's address. Only the zone's whole list shows who needs that.
 pub(super) fn needs_list(member: &Member) -> bool {
     if member.object.is_deleting() {
-        return member.host_successor.is_some();
+        return member.users.host_successor.is_some();
     }
-    !member.live.seen().is_some_and(leads_to_web_only)
+    !member.cloudflare.live.seen().is_some_and(leads_to_web_only)
         && desired(member).is_some_and(|desired| leads_to_web_only(&desired.canonical))
 }
 
 /// Notes why the member's name must keep its address, if it must.
 pub(super) fn note_dependent(member: &mut Member, dependents: &Dependents) {
-    let name = match member.live.seen() {
+    let name = match member.cloudflare.live.seen() {
         Some(live) => text(live, "name"),
         None => desired(member).map_or("", |desired| text(&desired.canonical, "name")),
     };
@@ -76,7 +76,7 @@ pub(super) fn ensure_may_join(task: &ApplyTask<'_>) -> Result<(), Hold> {
     }
     let [kind, name, content] = ["type", "name", "content"].map(|field| text(&desired.canonical, field));
     let adopt = format!("annotate this resource with {}: adopt to replace it", names::ADOPTION_POLICY);
-    let contradicting = member.found.seen().into_iter().flatten().find_map(|other| {
+    let contradicting = member.cloudflare.found.seen().into_iter().flatten().find_map(|other| {
         let why = contradiction(kind, name, content, text(other, "content"))?;
         Some(match snapshot.other_holder(task.id, text(other, "id")) {
             Some(holder) => format!("{why}, and {holder} has another; delete one of the two"),
@@ -134,8 +134,14 @@ pub(super) fn prefer_equal_policy(task: &ApplyTask<'_>, candidates: &mut Cow<'_,
 
 /// The other records with the member's name and type.
 fn others(member: &Member) -> impl Iterator<Item = &Value> {
-    let own = member.live.seen().and_then(|live| member.kind.id_of(live));
-    member.found.seen().into_iter().flatten().filter(move |record| member.kind.id_of(record) != own)
+    let own = member.cloudflare.live.seen().and_then(|live| member.kind.id_of(live));
+    member
+        .cloudflare
+        .found
+        .seen()
+        .into_iter()
+        .flatten()
+        .filter(move |record| member.kind.id_of(record) != own)
 }
 
 /// The addresses beside the member's that neither a resource, another cluster, a DNSPublisher nor external-dns holds.
@@ -156,7 +162,7 @@ pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
     if member.kind.name != RECORD_KIND {
         return None;
     }
-    let own = member.live.seen()?;
+    let own = member.cloudflare.live.seen()?;
     let [kind, name, content] = ["type", "name", "content"].map(|field| text(own, field));
     let contradicting = others(member).find_map(|other| {
         let why = contradiction(kind, name, content, text(other, "content"))?;
@@ -198,7 +204,9 @@ pub(super) fn explain(task: &ApplyTask<'_>, hold: Hold) -> Hold {
                 policy_advice(task, existing).unwrap_or_else(|| format!("merge the two: {}", hold.message))
             )
         }
-        (None, Some(server)) if hold.reason == Reason::AlreadyExists && member.live.seen().is_none() => {
+        (None, Some(server))
+            if hold.reason == Reason::AlreadyExists && member.cloudflare.live.seen().is_none() =>
+        {
             let advice = match policy::adoption(&member.object) {
                 Ok(Adoption::Never) if exists => {
                     format!("annotate it with {}: adopt", names::ADOPTION_POLICY)
@@ -224,7 +232,7 @@ fn policy_advice(task: &ApplyTask<'_>, existing: Option<&Value>) -> Option<Strin
         Some(holder) => {
             return Some(format!("{holder} already has one; merge the two there, and delete this resource"));
         }
-        None if member.live.seen().is_some() => {
+        None if member.cloudflare.live.seen().is_some() => {
             "merge the two into this spec, and delete the other record".to_owned()
         }
         None => format!(

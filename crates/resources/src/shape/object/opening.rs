@@ -28,7 +28,7 @@ pub(super) fn is_guarded_edit(member: &Member) -> bool {
 /// Returns the rules that routes ask of a tunnel. A deletion is judged by them as well as by the live ones, so that its
 /// result does not depend on whether a route's edit has been written yet.
 pub(super) fn next_rules<'m>(member: &'m Member, tunnel: &str) -> Option<&'m [Value]> {
-    member.host_owners.routes.found()?.rules_of_tunnel(tunnel)
+    member.related.host_owners.routes.found()?.rules_of_tunnel(tunnel)
 }
 
 /// Returns what a deletion or an edit waits for, given what it would open.
@@ -36,7 +36,7 @@ pub(super) fn next_rules<'m>(member: &'m Member, tunnel: &str) -> Option<&'m [Va
 /// A record does not hold up the application of a login annotation once no route relies on it, because whoever may only edit
 /// routes could not confirm that deletion or edit.
 pub(super) fn problem(member: &Member, opened: &Opened) -> Option<String> {
-    let routes = &member.host_owners.routes;
+    let routes = &member.related.host_owners.routes;
     let is_released = names::is_login(&member.object)
         && routes.found().is_some_and(|routes| !routes.relies_on(&member.object));
     match routes {
@@ -50,7 +50,7 @@ pub(super) fn problem(member: &Member, opened: &Opened) -> Option<String> {
 
 /// Whether a login is being deleted whose hosts only a route served, which is gone as well.
 pub(super) fn is_of_deleted_route(member: &Member, opened: &Opened) -> bool {
-    let Some(routes) = member.host_owners.routes.found() else { return false };
+    let Some(routes) = member.related.host_owners.routes.found() else { return false };
     let was_routed = |host: &str| names::is_login(&member.object) || routes.has_served(host);
     member.object.is_deleting()
         && opened.problem.is_none()

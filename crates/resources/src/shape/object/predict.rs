@@ -73,9 +73,9 @@ fn has_own_call(member: &Member, why: &[FieldDiff]) -> bool {
 
 /// Returns the last observed state of the object with this ID.
 fn before(member: &Member, external: &str) -> Value {
-    let found = member.found.seen().into_iter().flatten();
+    let found = member.cloudflare.found.seen().into_iter().flatten();
     let is_it = |object: &&Value| member.kind.id_of(object) == Some(external);
-    member.live.seen().into_iter().chain(found).find(is_it).cloned().unwrap_or_default()
+    member.cloudflare.live.seen().into_iter().chain(found).find(is_it).cloned().unwrap_or_default()
 }
 
 /// Replaces the top-level fields that `body` contains, as a Cloudflare PATCH does.

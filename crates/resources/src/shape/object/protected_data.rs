@@ -19,7 +19,7 @@ fn probe(snapshot: &Snapshot, member: &Member) -> Option<Result<(), Doubt>> {
     policy::protected(member)?;
     // kflare stops its own cloudflared first, and then sees whether the tunnel is still connected.
     let is_dry_run = snapshot.deletions.simulated.is_some();
-    if member.connector.is_some() || is_dry_run && connector::has_own_cloudflared(member) {
+    if member.users.connector.is_some() || is_dry_run && connector::has_own_cloudflared(member) {
         return None;
     }
     let (context, external) = (reading_context(member).ok()?, object_to_delete(member)?);
@@ -35,7 +35,7 @@ pub(super) fn is_empty(snapshot: &Snapshot, member: &Member) -> bool {
 pub(super) fn unmanaged_entries(member: &Member) -> Option<Lost> {
     member.kind.loss_for(&member.object)?;
     let field = member.kind.contents_field()?;
-    let live = member.recorded.seen().or(member.live.seen())?;
+    let live = member.cloudflare.recorded.seen().or(member.cloudflare.live.seen())?;
     let count = live.pointer(field.own_call?.read?.count?)?.as_u64()?;
     (count > 0).then(|| Lost::part((field.name, format!("added outside kflare ({count})"))))
 }
@@ -63,7 +63,7 @@ pub(super) fn ensure_empty(task: &DeleteTask<'_>) -> Result<Option<Step>, Hold> 
             "the deletion waits unless the database is empty, which a plan does not query".to_owned()
         }
     };
-    let hold = if member.wanted_by.is_empty() { with_advice(member, &problem) } else { wanted(member) };
+    let hold = if member.users.wanted_by.is_empty() { with_advice(member, &problem) } else { wanted(member) };
     Err(connector::after_removal(member, Hold { obstacle: Obstacle::Data, ..hold }, now))
 }
 
@@ -104,7 +104,7 @@ pub(crate) fn wanted(member: &Member) -> Hold {
     let message = format!(
         "{} asks for the same object, and deleting it {}; to move it, annotate this resource with {deletion}: retain, \
          then that one with {adoption}: adopt; to destroy it, annotate this resource with {deletion}: delete",
-        listed(&member.wanted_by),
+        listed(&member.users.wanted_by),
         member.kind.deletion_warning.unwrap_or("breaks whatever uses its ID or token"),
     );
     Hold::new(Reason::InUse, message)

@@ -167,7 +167,7 @@ fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
 }
 
 pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Need {
-    if let (Some(external), Observed::Unread) = (id_to_refresh(member), &member.live) {
+    if let (Some(external), Observed::Unread) = (id_to_refresh(member), &member.cloudflare.live) {
         return Need::Item(external.to_owned());
     }
     if is_idle(snapshot, member) {
@@ -177,7 +177,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
         return deletion_need(snapshot, member);
     }
     // Nothing is created or adopted while a deletion waits.
-    if member.object.is_deleting() && matches!(member.live, Observed::Absent(_)) {
+    if member.object.is_deleting() && matches!(member.cloudflare.live, Observed::Absent(_)) {
         return Need::Nothing;
     }
     if singleton::ensure_may_manage(snapshot, member, context).is_err() {
@@ -186,7 +186,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if member.kind.secret.is_some() && context::desired(member, context).is_err() {
         return Need::Nothing;
     }
-    if member.kind.secret.is_some() && matches!(member.verified, Observed::Unread) {
+    if member.kind.secret.is_some() && matches!(member.cloudflare.verified, Observed::Unread) {
         return Need::Verify;
     }
     // Nothing can be uploaded without the content, so reading the object would be wasted.
@@ -200,10 +200,10 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
         if claim::ensure_valid_id(member, external).is_err() {
             return Need::Nothing;
         }
-        match &member.live {
+        match &member.cloudflare.live {
             Observed::Unread => return Need::Item(external.to_owned()),
             Observed::Seen(..)
-                if matches!(member.found, Observed::Unread)
+                if matches!(member.cloudflare.found, Observed::Unread)
                     && (watches_for_duplicate(member, context)
                         || followed::follows_address(member)
                         || super::covered::needs_list(member)) =>
@@ -214,7 +214,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
                 return Need::Issued(external.to_owned());
             }
             Observed::Seen(live, _)
-                if member.found == Observed::Unread && is_renaming(member, context, live) =>
+                if member.cloudflare.found == Observed::Unread && is_renaming(member, context, live) =>
             {
                 return lookup_if_unread(member);
             }
@@ -232,18 +232,18 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
 /// Returns the next read for a member that has no object yet.
 fn acquisition_need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Need {
     // The object was created in this reconcile.
-    if member.live.seen().is_some() && member.progress.create.has_begun() {
+    if member.cloudflare.live.seen().is_some() && member.progress.create.has_begun() {
         return Need::Nothing;
     }
     let Ok(desired) = context::desired(member, context) else { return Need::Nothing };
     let adopted =
         member.object.annotation(names::ADOPT_ID).filter(|external| is_id_of(member.kind, external));
     let adopted = adopted.filter(|_| !member.kind.traits().is_part_of_parent);
-    if let (Some(external), Observed::Unread) = (adopted, &member.live) {
+    if let (Some(external), Observed::Unread) = (adopted, &member.cloudflare.live) {
         return Need::Item(external.to_owned());
     }
     if let (Some(external), Observed::Unread) =
-        (adopted.filter(|id| replaces_own(member, id)), &member.to_adopt)
+        (adopted.filter(|id| replaces_own(member, id)), &member.cloudflare.to_adopt)
     {
         return Need::ToAdopt(external.to_owned());
     }
@@ -267,8 +267,8 @@ fn hosts_to_adopt(member: &Member, context: &Context<'_>, desired: &Desired) -> 
     {
         return None;
     }
-    let named = member.to_adopt.seen().or(member.live.seen());
-    let mut all = named.into_iter().chain(member.found.seen().into_iter().flatten());
+    let named = member.cloudflare.to_adopt.seen().or(member.cloudflare.live.seen());
+    let mut all = named.into_iter().chain(member.cloudflare.found.seen().into_iter().flatten());
     sub_resource::hosts_need(
         member,
         all.find(|it| loose_key(member, it, &context.parents) == desired.loose_key)?,
@@ -308,11 +308,11 @@ fn detail_need(
 pub(crate) fn is_named(member: &Member) -> bool {
     member.object.annotation(names::ADOPT_ID).is_some()
         && CreateIntent::of(&member.object).is_none()
-        && matches!(member.live, Observed::Seen(..) | Observed::Failed(_))
+        && matches!(member.cloudflare.live, Observed::Seen(..) | Observed::Failed(_))
 }
 
 fn lookup_if_unread(member: &Member) -> Need {
-    if matches!(member.found, Observed::Unread) { Need::Lookup } else { Need::Nothing }
+    if matches!(member.cloudflare.found, Observed::Unread) { Need::Lookup } else { Need::Nothing }
 }
 
 /// Returns true if a member that owns its object still has the annotation of a create that may have produced a
@@ -328,8 +328,8 @@ fn watches_for_duplicate(member: &Member, context: &Context<'_>) -> bool {
 
 fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     let nothing = !member.object.has_finalizer()
-        || !member.dependents.is_empty()
-        || !member.tenants.is_empty()
+        || !member.users.dependents.is_empty()
+        || !member.users.tenants.is_empty()
         || member.kind.lifecycle == Lifecycle::Observed;
     if nothing {
         return Need::Nothing;
@@ -338,7 +338,7 @@ fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
     let to_verify = to_verify.or_else(|| losses::guarded_for_others(snapshot, member));
     let to_verify = to_verify.or_else(|| Pointer::has_peer_tunnel(member).then(|| member.external_id())?);
-    if let (Some(external), Observed::Unread) = (to_verify, &member.live)
+    if let (Some(external), Observed::Unread) = (to_verify, &member.cloudflare.live)
         && is_id_of(member.kind, external)
     {
         return Need::Item(external.to_owned());
@@ -346,8 +346,10 @@ fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     if let Some(external) = delete::status_id_to_read(member) {
         return Need::Recorded(external.to_owned());
     }
-    let doomed = member.live.seen().and_then(|_| crate::shape::object::doomed::object_to_delete(member));
-    let unproven = member.live.seen().filter(|live| doomed.is_some() && !hosts::is_own_list(member, live));
+    let doomed =
+        member.cloudflare.live.seen().and_then(|_| crate::shape::object::doomed::object_to_delete(member));
+    let unproven =
+        member.cloudflare.live.seen().filter(|live| doomed.is_some() && !hosts::is_own_list(member, live));
     if let Some(need) = unproven.and_then(|live| sub_resource::hosts_need(member, live)) {
         return need;
     }
@@ -393,12 +395,14 @@ pub fn is_about_to_create(member: &Member) -> bool {
         return false;
     }
     let is_known = member.kind.external_id(object).is_some() || object.annotation(names::ADOPT_ID).is_some();
-    if member.live.seen().is_some() || (is_known && !matches!(member.live, Observed::Absent(_))) {
+    if member.cloudflare.live.seen().is_some()
+        || (is_known && !matches!(member.cloudflare.live, Observed::Absent(_)))
+    {
         return false;
     }
     let Ok(context) = reading_context(member) else { return false };
     let Ok(desired) = context::desired(member, &context) else { return false };
-    match member.found {
+    match member.cloudflare.found {
         Observed::Absent(_) => true,
         Observed::Unread => needs_no_lookup(member, desired),
         Observed::Seen(..) | Observed::Failed(_) => false,

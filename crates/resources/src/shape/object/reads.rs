@@ -138,7 +138,7 @@ impl<'s> Reads<'s> {
 
     /// Returns the rules of each tunnel through which this cluster's routes ask to serve a host.
     pub(super) fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>> {
-        match &self.member.host_owners.routes {
+        match &self.member.related.host_owners.routes {
             Lookup::Found(routes) => return routes.rules(host),
             Lookup::Unknown(why) => {
                 self.failed.get_or_insert(Hold::new(

@@ -42,14 +42,14 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
             member.progress.create.conflict =
                 Some(Box::new(hold_from_rejected_write(member, part, error, None)));
             member.progress.create.exists = Some(error.text());
-            member.found = Observed::Unread;
+            member.cloudflare.found = Observed::Unread;
             if member.kind.routes.batch.is_some() {
                 snapshot.memory.quarantine.insert(part.member.clone(), member.object.metadata.generation);
             }
         }
         (Write::Update(..), _) if exists && is_to_another_key(member) => {
             member.progress.update.rename_rejected = Some(error.text());
-            member.found = Observed::Unread;
+            member.cloudflare.found = Observed::Unread;
         }
         (Write::Create(_), _) if rule.is_some_and(|rule| may_displace(member, rule.reason)) => {
             (member.progress.create.is_obstructed, member.progress.rejected) = (true, None);
@@ -69,7 +69,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         {
             member.progress.delete.hidden =
                 Some(hold_from_rejected_write(member, part, error, Some(&suggested_fix())));
-            member.found = Observed::Unread;
+            member.cloudflare.found = Observed::Unread;
         }
         // Either the object or its blocker no longer exists. The delete that follows shows which.
         (Write::BeforeDelete(..), ErrorClass::NotFound) => member.progress.delete.cleared = true,
@@ -77,7 +77,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         (Write::Update(..), ErrorClass::NotFound) => {
             let hold = hold_from_rejected_write(member, part, error, None);
             member.progress.update.missed = Some(Hold { reason: Reason::APIError, ..hold });
-            member.live = Observed::Unread;
+            member.cloudflare.live = Observed::Unread;
         }
         _ => {
             member.progress.hold = Some(hold_for(member, part, error));
@@ -110,7 +110,9 @@ fn needs_other_method(member: &Member, part: &Part, class: ErrorClass) -> bool {
 
 fn is_to_another_key(member: &Member) -> bool {
     let context = reading_context(member).ok();
-    context.zip(member.live.seen()).is_some_and(|(context, live)| changes_key(member, &context, live))
+    context
+        .zip(member.cloudflare.live.seen())
+        .is_some_and(|(context, live)| changes_key(member, &context, live))
 }
 
 /// Reserves the new key of an update that may have taken effect, if Cloudflare would give it to a second object too.
@@ -164,12 +166,12 @@ fn awaited(member: &Member, write: &Write) -> Option<&'static str> {
 
 /// Records the deletion of an object, which is either the member's own or a duplicate from a delayed create.
 pub(super) fn deleted(member: &mut Member, external: &str, now: Timestamp) {
-    if let Observed::Seen(found, _) = &mut member.found {
+    if let Observed::Seen(found, _) = &mut member.cloudflare.found {
         found.retain(|object| member.kind.id_of(object) != Some(external));
     }
     let own = member.kind.external_id(&member.object) == Some(external);
     if own {
-        member.live = Observed::Absent(now);
+        member.cloudflare.live = Observed::Absent(now);
     }
     if member.object.is_deleting() {
         member.progress.delete.done = true;

@@ -37,7 +37,7 @@ pub(crate) fn is_renaming(member: &Member, context: &Context<'_>, live: &Value) 
 /// Holds the update while another object has the new key, so that it is neither rejected nor makes a duplicate.
 pub(crate) fn check_rename(task: &ApplyTask<'_>, live: &Value) -> Result<Option<Step>, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
-    let found = match &member.found {
+    let found = match &member.cloudflare.found {
         Observed::Seen(found, _) if changes_key(member, context, live) => found.as_slice(),
         _ if !is_renaming(member, context, live) => return Ok(None),
         Observed::Unread => return Ok(Some(Step::Reading)),
@@ -82,7 +82,7 @@ fn ensure_not_just_taken(task: &ApplyTask<'_>) -> Result<(), Hold> {
     let ApplyTask { snapshot, id, member, desired, .. } = *task;
     match snapshot.memory.made.get(&desired.key).filter(|other| *other != id && !desired.rejects_duplicates) {
         Some(other) => Err(Hold { retry_after: Some(READS_MAY_LAG), ..conflict(snapshot, id, other) }),
-        None => match member.found {
+        None => match member.cloudflare.found {
             Observed::Seen(_, began) | Observed::Absent(began) => lag::no_create_in_flight(task, Some(began)),
             Observed::Unread | Observed::Failed(_) => Ok(()),
         },

@@ -23,12 +23,12 @@ pub(crate) fn duration(text: &str) -> Option<SignedDuration> {
 }
 
 fn expiry(member: &Member) -> Option<Timestamp> {
-    member.live.seen()?.pointer(member.kind.once()?.expires)?.as_str()?.parse().ok()
+    member.cloudflare.live.seen()?.pointer(member.kind.once()?.expires)?.as_str()?.parse().ok()
 }
 
 /// Returns the time until the renewal is due, or `None` if the object is not renewed.
 fn due_in(member: &Member, now: Timestamp) -> Option<Duration> {
-    let lifetime = duration(member.live.seen()?.pointer(member.kind.once()?.lifetime)?.as_str()?)?;
+    let lifetime = duration(member.cloudflare.live.seen()?.pointer(member.kind.once()?.lifetime)?.as_str()?)?;
     // The response to a create may lack the expiry time.
     let left = expiry(member).map_or(lifetime, |expiry| expiry.duration_since(now));
     // Renewing would readmit whoever still has the secret of a token that was left to expire.
@@ -42,7 +42,7 @@ fn due_in(member: &Member, now: Timestamp) -> Option<Duration> {
 
 /// Whether the member's object has been read, and is one that kflare renews.
 pub(crate) fn is_renewed(member: &Member) -> bool {
-    matches!(member.live, Observed::Seen(_, read) if due_in(member, read).is_some())
+    matches!(member.cloudflare.live, Observed::Seen(_, read) if due_in(member, read).is_some())
 }
 
 /// Returns the next step for an object that gets no write but its renewal.
@@ -50,7 +50,7 @@ pub(crate) fn only(task: &ApplyTask<'_>, external: &str) -> Result<Step, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     ensure_no_conflict(snapshot, id, external)?;
     claim::ensure_valid_id(member, external)?;
-    match &member.live {
+    match &member.cloudflare.live {
         Observed::Unread => Ok(Step::Reading),
         Observed::Absent(_) => Ok(Step::Done),
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read it")),
@@ -107,7 +107,7 @@ pub(crate) fn next_check(member: &Member, now: Timestamp) -> Option<Duration> {
 
 /// Warns of an object that is in sync but has expired.
 pub(super) fn remark(member: &Member) -> Option<String> {
-    let Observed::Seen(_, read) = member.live else { return None };
+    let Observed::Seen(_, read) = member.cloudflare.live else { return None };
     let expiry = expiry(member).filter(|expiry| *expiry < read)?;
     Some(format!("it expired at {expiry}: to use it again, refresh it in the dashboard"))
 }

@@ -38,7 +38,7 @@ pub fn address_name(record: &Resource, zone: &Resource) -> Option<String> {
 /// Returns who will give the name of a deleted DNSRecord another address in place of its own.
 #[must_use]
 pub fn host_successor<'r>(member: &Member, requests: &'r [HostRequest]) -> Option<&'r HostRequest> {
-    let zone = member.references.get(member.kind.parent()?.field)?.found()?;
+    let zone = member.related.references.get(member.kind.parent()?.field)?.found()?;
     let host = address_name(&member.object, zone)?;
     requests.iter().find(|request| request.host == host)
 }
@@ -46,7 +46,7 @@ pub fn host_successor<'r>(member: &Member, requests: &'r [HostRequest]) -> Optio
 /// Holds the deletion of a record that another writer is about to replace, and lets that writer delete it.
 pub(super) fn ensure_no_gap(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let DeleteTask { snapshot, id, member, now } = *task;
-    let Some((request, since)) = member.host_successor.as_deref() else { return Ok(()) };
+    let Some((request, since)) = member.users.host_successor.as_deref() else { return Ok(()) };
     let successor = &request.member;
     // The successor may be unable to replace an address that mail needs, and would get the host once that is gone.
     if let Some(why) = &member.progress.dependent
@@ -101,13 +101,14 @@ fn applies(snapshot: &Snapshot, member: &Member) -> bool {
     let create = &member.progress.create;
     member.kind.name == RECORD_KIND
         && !snapshot.deletions.former_holders.is_empty()
-        && (is_obstructed(snapshot, member) || member.found.seen().is_some_and(|found| !found.is_empty()))
+        && (is_obstructed(snapshot, member)
+            || member.cloudflare.found.seen().is_some_and(|found| !found.is_empty()))
         && !(create.has_replaced || create.done || member.object.is_deleting() || policy::is_observed(member))
 }
 
 /// Returns the read of the zone's records, if [`deletions`] waits for it.
 pub(super) fn pending(snapshot: &Snapshot, member: &Member) -> Vec<(Request, Option<Paging>)> {
-    if !applies(snapshot, member) || member.live.seen().is_some() {
+    if !applies(snapshot, member) || member.cloudflare.live.seen().is_some() {
         return Vec::new();
     }
     let Ok(context) = context::for_apply(member) else { return Vec::new() };

@@ -31,7 +31,7 @@ enum Stored {
 
 impl Stored {
     fn of(member: &Member) -> Self {
-        let live = member.live.seen().and_then(|live| version(member, live));
+        let live = member.cloudflare.live.seen().and_then(|live| version(member, live));
         match only_copy::stored(member) {
             None if issued_secret::is_assumed_current(member) => Self::Current,
             None => Self::Missing,
@@ -84,7 +84,7 @@ pub(crate) fn ensure_served(member: &Member) -> Result<(), Hold> {
 /// it may have been restored or copied ahead of the Secret.
 fn is_lost(member: &Member, stored: Stored) -> bool {
     let Member { kind, object, .. } = member;
-    let mut ids = member.kept.values().filter_map(|secret| secret.found()?.id.as_deref());
+    let mut ids = member.stored.kept.values().filter_map(|secret| secret.found()?.id.as_deref());
     let had_another = ids.any(|id| Some(id) != issued_secret::id(member));
     let had_it = stored == Stored::Outdated
         || CreateIntent::of(object).is_some()
@@ -132,7 +132,7 @@ fn rotate(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
     }
     let overlap = member.object.spec_str("/rotation/overlap").unwrap_or(limits::ROTATION_OVERLAP);
     // Cloudflare refuses an overlap for a secret that has leaked.
-    let has_leaked = member.live.seen().is_some_and(member.kind.hooks.checks.has_leaked);
+    let has_leaked = member.cloudflare.live.seen().is_some_and(member.kind.hooks.checks.has_leaked);
     let to = match stored {
         _ if has_leaked => "rotated; the leaked one ends at once".to_owned(),
         Stored::Outdated => "rotated again; the outdated one may stop working at once".to_owned(),
@@ -162,7 +162,7 @@ pub(super) fn take(member: &mut Member, part: &Part, result: &mut Value) -> Opti
     let value = issued_secret::take(member, result);
     let once = member.kind.once().filter(|_| returns_secret(part))?;
     let mut version = version(member, result);
-    if let Some((diff, live)) = rotation_in(part).zip(member.live.seen()) {
+    if let Some((diff, live)) = rotation_in(part).zip(member.cloudflare.live.seen()) {
         version = version.or(self::version(member, live).map(|it| it.saturating_add(1)));
         // The response to a rotation has only a part of the object.
         let partial = std::mem::replace(result, live.clone());

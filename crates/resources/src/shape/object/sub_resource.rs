@@ -103,10 +103,10 @@ pub(crate) fn created(member: &mut Member, now: Timestamp) {
     let lists = managed(member).filter(|(field, ..)| field.is_separate_set());
     let initial = |call: OwnCall| Observed::Seen(serde_json::from_str(call.initial).unwrap_or_default(), now);
     let details = Vec::from_iter(lists.map(|(_, call, _)| (call.path, initial(call))));
-    member.details.extend(details);
+    member.cloudflare.details.extend(details);
     for (_, call, _) in Vec::from_iter(watched(member)) {
         let initial = initial_detail(member.kind, call.path).unwrap_or_default();
-        member.details.insert(call.path, Observed::Seen(initial, now));
+        member.cloudflare.details.insert(call.path, Observed::Seen(initial, now));
     }
 }
 
@@ -163,9 +163,9 @@ pub(crate) fn written(member: &mut Member, field: &Field, part: &Part, mut resul
     if let Some(id) = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id)) {
         member.progress.update.operation = Some(id.to_owned());
     } else if value_in(&result, field).is_some() {
-        member.details.insert(call.path, Observed::Seen(result, now));
+        member.cloudflare.details.insert(call.path, Observed::Seen(result, now));
     } else {
-        member.details.remove(call.path);
+        member.cloudflare.details.remove(call.path);
     }
 }
 
@@ -244,7 +244,9 @@ pub(crate) fn await_operation(snapshot: &Snapshot, member: &Member) -> Result<Op
             (Reason::TerminalError, message, limits::FAILED_OPERATION_RECHECK)
         }
         // A member that is already waiting for its turn need not read its list again.
-        State::None if member.object.has_reason(operation.reason) && member.live == Observed::Unread => {
+        State::None
+            if member.object.has_reason(operation.reason) && member.cloudflare.live == Observed::Unread =>
+        {
             return await_turn(snapshot, member).map(|()| None);
         }
         State::Failed(_) | State::Completed | State::None => return Ok(None),

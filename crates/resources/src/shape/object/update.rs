@@ -147,7 +147,7 @@ fn ensure_not_blocked(task: &ApplyTask<'_>, wire: &Value, diffs: &[FieldDiff]) -
 /// Returns a warning if a hint that counts only at creation has been edited to something that the object is not.
 pub(super) fn remark(member: &Member) -> Option<String> {
     member.edited_hints().find_map(|(field, hint)| {
-        let outcome = member.live.seen()?.pointer(field.outcome?)?.as_str()?;
+        let outcome = member.cloudflare.live.seen()?.pointer(field.outcome?)?.as_str()?;
         (!outcome.eq_ignore_ascii_case(hint))
             .then(|| format!("spec.{} counts only at creation, so the object stays in {outcome}", field.name))
     })

@@ -70,7 +70,7 @@ pub(super) fn assign<'m, 'r>(
 /// Returns the patch that records an adoption, if one is due. Fails if the member asks for a rule that it cannot have.
 pub(super) fn step(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Result<Option<Step>, Hold> {
     let (phase, object) = (&snapshot.phase, &member.object);
-    let Some(live) = member.live.seen() else {
+    let Some(live) = member.cloudflare.live.seen() else {
         return ensure_may_create(snapshot, id, member).map(|()| None);
     };
     let external = text(live, "id");

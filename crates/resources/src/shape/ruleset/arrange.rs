@@ -28,7 +28,7 @@ pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
     steps.sort_by_cached_key(|(id, member, step)| {
         let priority = kept_priority(member, step).unwrap_or(spec_priority(member));
         // A rule that cannot be written keeps the place of what it does now.
-        let live = if matches!(step, Step::Held(_)) { member.live.seen() } else { None };
+        let live = if matches!(step, Step::Held(_)) { member.cloudflare.live.seen() } else { None };
         (priority, !is_exception(member), comes_last(member, live), *id)
     });
     let (phase, live) = (&snapshot.phase, snapshot.phase.rules());
@@ -36,7 +36,7 @@ pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
         live.iter().enumerate().map(|(at, rule)| (text(rule, "id"), at)).collect();
     let (mut rules, mut owners) = (Vec::new(), Vec::new());
     for (at, (id, member, step)) in steps.iter().enumerate() {
-        let index = member.live.seen().and_then(|rule| indexes.get(text(rule, "id"))).copied();
+        let index = member.cloudflare.live.seen().and_then(|rule| indexes.get(text(rule, "id"))).copied();
         let (anchor, state) = match (kept_priority(member, step), anchor(snapshot, member)) {
             (Some(_), _) => (None, state(snapshot, id, member, step)),
             (None, Ok(anchor)) => (anchor, state(snapshot, id, member, step)),
@@ -104,7 +104,10 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
                 *step = Step::Held(hold);
                 return;
             }
-            let (Some(live), Ok(context)) = (member.live.seen(), context::for_apply(member)) else { return };
+            let (Some(live), Ok(context)) = (member.cloudflare.live.seen(), context::for_apply(member))
+            else {
+                return;
+            };
             if let Ok(call) = target.rule(Method::Patch, member, live) {
                 let (moving, body) = (Write::Move(text(live, "id").to_owned()), json!({POSITION: position}));
                 *step = Step::call(

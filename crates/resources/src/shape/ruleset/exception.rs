@@ -16,9 +16,10 @@ pub(super) fn is_exception(member: &Member) -> bool {
 /// Fails if the rule leaves a Free zone unprotected, or would: Cloudflare runs its default ruleset only while the phase
 /// has no entry point. An adopted or observed rule was someone else's decision.
 pub(super) fn ensure_default_stays(task: &ApplyTask<'_>) -> Result<(), Hold> {
-    let mut zones = task.member.references.values().filter_map(|zone| zone.found());
+    let mut zones = task.member.related.references.values().filter_map(|zone| zone.found());
     let is_paid = zones.any(|zone| zone.status_str(PLAN).is_some_and(|plan| plan != "free"));
-    let is_foreign = task.member.live.seen().is_some_and(|rule| !text(rule, "ref").starts_with(REF_PREFIX));
+    let is_foreign =
+        task.member.cloudflare.live.seen().is_some_and(|rule| !text(rule, "ref").starts_with(REF_PREFIX));
     let is_deployed = || task.snapshot.phase.rules().iter().any(|rule| rule["action"] == "execute");
     if !is_exception(task.member) || is_paid || is_foreign || is_deployed() {
         return Ok(());
@@ -30,7 +31,8 @@ pub(super) fn ensure_default_stays(task: &ApplyTask<'_>) -> Result<(), Hold> {
 
 /// Warns about an exception that comes after every ruleset that it could skip.
 pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
-    let own = member.live.seen().filter(|rule| is_exception(member) && rule["enabled"] != false)?;
+    let own =
+        member.cloudflare.live.seen().filter(|rule| is_exception(member) && rule["enabled"] != false)?;
     let (rules, skipped) = (snapshot.phase.rules(), &own["action_parameters"]);
     let is_skipped = |rule: &Value| {
         rule["action_parameters"]["id"].as_str().is_some_and(|id| {

@@ -29,7 +29,7 @@ use crate::shape::under_attack;
 pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
-    let live = member.live.seen();
+    let live = member.cloudflare.live.seen();
     if policy::is_observed(member) {
         let [reference, _] = instance::refs(member);
         let asked = policy::asked_rule(&member.object);
@@ -77,7 +77,7 @@ pub(super) fn delete(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) 
     let DeleteTask { snapshot, id, member, now } = *task;
     let context = &context?;
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
-    match &member.live {
+    match &member.cloudflare.live {
         Observed::Seen(live, _) => {
             under_attack::ensure_may_delete(member)?;
             ensure_due(member)?;
@@ -193,7 +193,7 @@ fn ensure_exclusive(task: &ApplyTask<'_>) -> Result<(), Hold> {
         return Ok(());
     };
     let Some(value) = desired.body.pointer(pointer) else { return Ok(()) };
-    let (phase, own) = (&snapshot.phase, member.live.seen().map(|live| &live["id"]));
+    let (phase, own) = (&snapshot.phase, member.cloudflare.live.seen().map(|live| &live["id"]));
     let mut others =
         phase.rules().iter().filter(|rule| phase.owner(rule) != Some(id) && Some(&rule["id"]) != own);
     let Some(other) = others.find(|rule| rule.pointer(pointer) == Some(value)) else { return Ok(()) };

@@ -66,12 +66,12 @@ fn has_open_write(rule: &Member) -> bool {
 }
 
 fn ensure_own_filled(rule: &Member) -> Result<(), Hold> {
-    if rule.lists.is_empty() || policy::is_observed(rule) {
+    if rule.related.lists.is_empty() || policy::is_observed(rule) {
         return Ok(());
     }
     let account = account_of(rule)?;
     let lists = || {
-        rule.lists.iter().filter(|list| {
+        rule.related.lists.iter().filter(|list| {
             !list.kind.lists_hosts() && account_of(list) == Ok(account) && !policy::is_observed(list)
         })
     };

@@ -117,7 +117,8 @@ fn show(snapshot: &mut Snapshot, mut entry_point: Option<EntryPoint>, at: Timest
         }
     }
     for (id, member) in &mut snapshot.members {
-        member.live = rules.remove(id).map_or(Observed::Absent(at), |rule| Observed::Seen(rule, at));
+        member.cloudflare.live =
+            rules.remove(id).map_or(Observed::Absent(at), |rule| Observed::Seen(rule, at));
     }
     phase.entry_point =
         entry_point.map_or(Observed::Absent(at), |entry_point| Observed::Seen(entry_point, at));

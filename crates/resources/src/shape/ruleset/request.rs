@@ -110,7 +110,7 @@ pub fn validation_request(snapshot: &Snapshot, act: &Act) -> Option<Act> {
     let call = match &part.write {
         Write::Create(rule) => target.create(member, rule.clone()).ok()?,
         Write::Update(_, rule) => {
-            target.rule(Method::Patch, member, member.live.seen()?).ok()?.body(rule.clone())
+            target.rule(Method::Patch, member, member.cloudflare.live.seen()?).ok()?.body(rule.clone())
         }
         _ => return None,
     };

@@ -21,7 +21,7 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     let has_claim = match policy::is_observed(member) {
         // Without settings there is no document, and so no status that could record the ID.
-        true => member.external_id() == Some(context.parent) || member.live.seen().is_none(),
+        true => member.external_id() == Some(context.parent) || member.cloudflare.live.seen().is_none(),
         false => member.label() == Some(context.parent) && member.object.has_finalizer(),
     };
     if !has_claim {
@@ -30,7 +30,7 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     if guard::read(member, context).is_some() {
         return Ok(Step::Reading);
     }
-    let live = member.live.seen().unwrap_or(&Value::Null);
+    let live = member.cloudflare.live.seen().unwrap_or(&Value::Null);
     let mut diffs = differences(member.kind, &member.object, desired, live, &context.parents);
     stored_form::tolerate(member, &mut diffs);
     let (mut open, mut failures) = (Vec::<(&Endpoint, &FieldDiff)>::new(), Vec::new());
@@ -118,7 +118,8 @@ fn ensure_writable(member: &Member, response: &Value, diff: &FieldDiff) -> Resul
 
 /// Fails while the write of this one setting must wait for another resource.
 fn ensure_turn(task: &ApplyTask<'_>, live: &Value, diff: &FieldDiff) -> Result<(), Hold> {
-    let Some(field) = task.member.kind.field(diff.field).filter(|_| !task.member.awaited.is_empty()) else {
+    let Some(field) = task.member.kind.field(diff.field).filter(|_| !task.member.related.awaited.is_empty())
+    else {
         return Ok(());
     };
     let mut wanted = live.clone();
@@ -186,6 +187,6 @@ fn combined(member: &Member, mut failures: Vec<(&str, Hold)>) -> Option<Hold> {
     let (_, first) = failures.first()?;
     let hold = Hold { message: parts.join("; "), ..first.clone() };
     // A token that lacks the permission for one setting still works for the others.
-    let token_works = member.details.values().any(|detail| detail.seen().is_some());
+    let token_works = member.cloudflare.details.values().any(|detail| detail.seen().is_some());
     Some(if token_works { hold.without(Detail::TokenRejected) } else { hold })
 }

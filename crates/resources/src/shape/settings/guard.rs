@@ -13,7 +13,7 @@ use serde_json::Value;
 use crate::shape::object::read::LOOKUP_PAGE;
 
 fn is_turning_on(member: &Member, field: &str) -> bool {
-    let live = || member.live.seen()?.pointer(member.kind.field(field)?.wire);
+    let live = || member.cloudflare.live.seen()?.pointer(member.kind.field(field)?.wire);
     member.kind.settings().toggles.iter().any(|(toggle, _)| *toggle == field)
         && member.object.spec[field] == true
         && live() != Some(&Value::Bool(true))

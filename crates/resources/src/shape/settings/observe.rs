@@ -31,7 +31,7 @@ pub(super) fn reads(snapshot: &Snapshot) -> Vec<Read> {
         let unread =
             named.iter().map(|(it, _)| it.path).filter(|path| *member.detail(path) == Observed::Unread);
         // The first read goes alone, so that a revoked token costs one call.
-        for path in unread.take(if member.details.is_empty() { 1 } else { usize::MAX }) {
+        for path in unread.take(if member.cloudflare.details.is_empty() { 1 } else { usize::MAX }) {
             let (cred, members, what) = (context.cred.clone(), vec![id.clone()], ReadTarget::Detail(path));
             let request = request(Method::Get, path, &context, "");
             reads.extend(request.map(|request| Read {
@@ -70,7 +70,7 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
             member.progress.hold = Some(hold);
         }
     }
-    member.details.insert(endpoint.path, seen);
+    member.cloudflare.details.insert(endpoint.path, seen);
     assemble(member, began);
 }
 
@@ -82,8 +82,8 @@ fn assemble(member: &mut Member, at: Timestamp) {
     }
     let Ok(context) = context::for_apply(member) else { return };
     put(&mut document, member.kind.identity.wire, json!(context.parent));
-    let at = if let Observed::Seen(_, first) = member.live { first } else { at };
-    member.live = Observed::Seen(document, at);
+    let at = if let Observed::Seen(_, first) = member.cloudflare.live { first } else { at };
+    member.cloudflare.live = Observed::Seen(document, at);
 }
 
 /// Whether a location in the document belongs to a named setting whose value is unknown.
@@ -111,10 +111,10 @@ pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
         Outcome::Done(Reply::Cloudflare(response)) => {
             let later = member.kind.settings().after.iter().filter(|(_, earlier)| fields.contains(earlier));
             for outdated in later.filter_map(|(field, _)| endpoint_of(member.kind, field)).chain([endpoint]) {
-                member.details.remove(outdated.path);
+                member.cloudflare.details.remove(outdated.path);
             }
             if endpoint.accepts(&response) {
-                member.details.insert(endpoint.path, Observed::Seen(response, now));
+                member.cloudflare.details.insert(endpoint.path, Observed::Seen(response, now));
             }
             member.progress.update.record(&part.why);
             return assemble(member, now);

@@ -98,23 +98,23 @@ fn created(member: &mut Member, part: &Part, mut token: Value, now: Timestamp) -
 }
 
 fn set_current(member: &mut Member, token: Value, now: Timestamp) {
-    if let Observed::Seen(tokens, _) = &mut member.found {
+    if let Observed::Seen(tokens, _) = &mut member.cloudflare.found {
         tokens.retain(|other| other["id"] != token["id"]);
         tokens.push(token.clone());
     }
-    member.live = Observed::Seen(token, now);
+    member.cloudflare.live = Observed::Seen(token, now);
 }
 
 fn revoked(member: &mut Member, id: &str) {
-    if let Observed::Seen(tokens, _) = &mut member.found {
+    if let Observed::Seen(tokens, _) = &mut member.cloudflare.found {
         tokens.retain(|token| token["id"] != id);
     }
     if observe::unlisted(member).as_deref() == Some(id) {
         // It is known to be gone, so it need not be read by its ID.
-        member.recorded = Observed::Absent(Timestamp::UNIX_EPOCH);
-        member.live = Observed::Unread;
-    } else if member.live.seen().is_some_and(|token| token["id"] == id) {
-        member.live = Observed::Unread;
+        member.cloudflare.recorded = Observed::Absent(Timestamp::UNIX_EPOCH);
+        member.cloudflare.live = Observed::Unread;
+    } else if member.cloudflare.live.seen().is_some_and(|token| token["id"] == id) {
+        member.cloudflare.live = Observed::Unread;
     }
 }
 

@@ -301,7 +301,8 @@ fn despite_failed_update(
 fn has_obsolete_create_intent(member: &Member) -> bool {
     let Some(intent) = CreateIntent::of(&member.object) else { return false };
     let is_answered = member.progress.create.done && member.progress.create.intent == Intent::First;
-    is_answered || matches!(member.found, Observed::Seen(_, listed_at) if intent.is_over(listed_at))
+    is_answered
+        || matches!(member.cloudflare.found, Observed::Seen(_, listed_at) if intent.is_over(listed_at))
 }
 
 fn update(

@@ -196,7 +196,7 @@ fn zone_id<'m>(member: &'m Member, field: &str, domain: &str) -> Result<&'m str,
 
 /// In a dry run, returns the placeholder ID of a referenced zone that is yet to be created.
 fn planned_zone_id<'m>(member: &'m Member, field: &str) -> Option<&'m str> {
-    let zone = member.references.get(format!("{field}.zoneRef").as_str())?.found()?;
+    let zone = member.related.references.get(format!("{field}.zoneRef").as_str())?.found()?;
     observe::zone_kind(member)?.shown_id(zone).filter(|id| is_placeholder_id(id))
 }
 

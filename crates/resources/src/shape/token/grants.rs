@@ -48,7 +48,7 @@ pub(super) fn refusal(
     let mut has_invalid_selector = false;
     for grant in grants.iter().filter(|grant| covers(grant, right)) {
         has_invalid_selector |= !namespace_lists::is_valid(&grant["namespaces"]["selector"]);
-        if namespace_lists::includes(&grant["namespaces"], namespace, &member.namespace)? {
+        if namespace_lists::includes(&grant["namespaces"], namespace, &member.related.namespace)? {
             let Some(limit) = grant["maxDuration"].as_str() else { return Ok(None) };
             longest = longest.max(Some((duration(limit).unwrap_or(SignedDuration::ZERO), limit)));
         }
@@ -77,8 +77,12 @@ pub(super) fn refusal(
 
 /// Returns the names of the permissions in all grants of the member's account.
 pub(super) fn permissions(member: &Member) -> impl Iterator<Item = &str> {
-    let grants =
-        member.account.found().into_iter().flat_map(|it| items(&it.spec, rights::route(member).grants));
+    let grants = member
+        .related
+        .account
+        .found()
+        .into_iter()
+        .flat_map(|it| items(&it.spec, rights::route(member).grants));
     grants
         .flat_map(|grant| {
             ["permissions", "allZonesPermissions", "accountPermissions"].map(|it| items(grant, it))

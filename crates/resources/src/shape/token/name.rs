@@ -29,7 +29,7 @@ impl Tag {
         let owner = member.registry.as_ref().map_or("", |registry| &registry.identity.owner);
         Self {
             origin: hash(&[owner, &metadata.namespace, &metadata.name]),
-            cluster: hash(&[member.account.found().map_or("", |account| &account.metadata.uid)]),
+            cluster: hash(&[member.related.account.found().map_or("", |account| &account.metadata.uid)]),
             resource: hash(&[&metadata.uid, &metadata.namespace, &metadata.name]),
             serial,
         }

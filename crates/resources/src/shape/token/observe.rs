@@ -28,7 +28,7 @@ const ZONES: &str = "zones";
 
 /// Returns the tokens of the member and of the resources that it has replaced.
 pub(super) fn tokens(member: &Member) -> &[Value] {
-    member.found.seen().map_or(&[], Vec::as_slice)
+    member.cloudflare.found.seen().map_or(&[], Vec::as_slice)
 }
 
 pub(super) fn find<'m>(member: &'m Member, id: &str) -> Option<&'m Value> {
@@ -96,7 +96,7 @@ pub(super) fn next_read(member: &Member) -> Option<Read> {
     };
     let get = |path, id: &str| request(Method::Get, path, &context, id);
     let routes = &member.kind.routes;
-    match member.found {
+    match member.cloudflare.found {
         Observed::Unread => {
             // A token can expire during its overlap, and must still be deleted.
             let all = get(routes.collection, "")?.query("include_expired", "true");
@@ -105,7 +105,7 @@ pub(super) fn next_read(member: &Member) -> Option<Read> {
         Observed::Seen(..) => {}
         Observed::Absent(_) | Observed::Failed(_) => return None,
     }
-    if member.recorded == Observed::Unread
+    if member.cloudflare.recorded == Observed::Unread
         && let Some(id) = unlisted(member)
     {
         return read(ReadTarget::Recorded, get(routes.item, &id)?, None);
@@ -175,7 +175,7 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, response: ReadResponse,
             Some(new) => Some(new.id.clone()),
             None => secret::stored(member).map(|stored| stored.receipt.id),
         };
-        member.live = match current_id.and_then(|id| find(member, &id)) {
+        member.cloudflare.live = match current_id.and_then(|id| find(member, &id)) {
             Some(token) if name::serial(member, token).is_some() => Observed::Seen(token.clone(), began),
             _ => Observed::Unread,
         };
@@ -186,21 +186,21 @@ fn fold_items(member: &mut Member, what: ReadTarget, items: &[Value], began: Tim
     match what {
         ReadTarget::Detail(ZONES) => {
             let zones = named_zones(member, items);
-            member.details.insert(ZONES, Observed::Seen(zones, began));
+            member.cloudflare.details.insert(ZONES, Observed::Seen(zones, began));
         }
         ReadTarget::Detail(path) => {
             // All groups are kept, so that a typo gets a suggestion.
             let short = |group: &Value| json!({ "id": group["id"], "name": group["name"], "scopes": group["scopes"] });
-            member.details.insert(path, Observed::Seen(items.iter().map(short).collect(), began));
+            member.cloudflare.details.insert(path, Observed::Seen(items.iter().map(short).collect(), began));
         }
         ReadTarget::Recorded => {
             let related = related_tokens(member, items);
-            if let Observed::Seen(tokens, _) = &mut member.found {
+            if let Observed::Seen(tokens, _) = &mut member.cloudflare.found {
                 tokens.extend(related);
             }
-            member.recorded = Observed::Seen(items.first().cloned().unwrap_or_default(), began);
+            member.cloudflare.recorded = Observed::Seen(items.first().cloned().unwrap_or_default(), began);
         }
-        _ => member.found = Observed::Seen(related_tokens(member, items), began),
+        _ => member.cloudflare.found = Observed::Seen(related_tokens(member, items), began),
     }
 }
 
@@ -209,11 +209,11 @@ fn fold_fault(member: &mut Member, what: ReadTarget, fault: &ReadFault, began: T
     let is_not_found = matches!(fault, ReadFault::Api(error) if error.class() == ErrorClass::NotFound || error.doubts_identifier());
     match what {
         ReadTarget::Detail(path) => {
-            member.details.insert(path, Observed::Failed(fault.clone()));
+            member.cloudflare.details.insert(path, Observed::Failed(fault.clone()));
         }
-        ReadTarget::Recorded if is_not_found => member.recorded = Observed::Absent(began),
-        ReadTarget::Recorded => member.recorded = Observed::Failed(fault.clone()),
-        _ => member.found = Observed::Failed(fault.clone()),
+        ReadTarget::Recorded if is_not_found => member.cloudflare.recorded = Observed::Absent(began),
+        ReadTarget::Recorded => member.cloudflare.recorded = Observed::Failed(fault.clone()),
+        _ => member.cloudflare.found = Observed::Failed(fault.clone()),
     }
 }
 
@@ -240,7 +240,7 @@ fn named_zones(member: &Member, zones: &[Value]) -> Value {
 
 /// Fails if a read has failed, or if the member's token may exist although it is not among its [`tokens`].
 pub(super) fn ensure_complete(snapshot: &Snapshot, member: &Member) -> Result<(), Hold> {
-    match (&member.found, &member.recorded) {
+    match (&member.cloudflare.found, &member.cloudflare.recorded) {
         (Observed::Failed(fault), _) | (_, Observed::Failed(fault)) => {
             Err(hold_from_fault(member, fault, "read the account's tokens"))
         }

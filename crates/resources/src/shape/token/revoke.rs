@@ -31,9 +31,9 @@ pub(super) fn step(
 ) -> Option<Step> {
     // Only the Secret tells which tokens are in use, and a paused or frozen resource keeps them all.
     let may_clean_up = secret::ensure_read(member).is_ok()
-        && member.forbidden_secrets.is_empty()
+        && member.stored.forbidden_secrets.is_empty()
         && !policy::is_paused(&member.object)
-        && member.frozen_by.is_none();
+        && member.related.frozen_by.is_none();
     let must_revoke = |token: &&Value| {
         if current != token["id"].as_str() && exceeds_grants(member, token, now) {
             return true;
@@ -47,7 +47,7 @@ pub(super) fn step(
 fn exceeds_grants(member: &Member, token: &Value, now: Timestamp) -> bool {
     // A typo in the account's selector is no decision to withdraw anything.
     let has_valid_selector =
-        member.account.found().is_some_and(|account| access::ensure_valid_selector(account).is_ok());
+        member.related.account.found().is_some_and(|account| access::ensure_valid_selector(account).is_ok());
     if has_valid_selector && access::is_barred(member) == Ok(true) {
         return true;
     }
@@ -162,7 +162,7 @@ pub(super) fn despite_hold(
         return Some(step);
     }
     // A failed read replaces the hold, which may be one that is not retried.
-    if member.found.seen().is_none()
+    if member.cloudflare.found.seen().is_none()
         && let Err(failure) = observe::ensure_complete(snapshot, member)
     {
         return Some(Step::Held(failure));
@@ -214,7 +214,7 @@ pub(super) fn delete(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) 
         return Ok(step);
     }
     observe::ensure_complete(snapshot, member)?;
-    let Observed::Seen(_, listed_at) = member.found else { return Ok(Step::Reading) };
+    let Observed::Seen(_, listed_at) = member.cloudflare.found else { return Ok(Step::Reading) };
     if let Some(intent) = CreateIntent::of(&member.object)
         && !intent.is_over(listed_at)
     {

@@ -89,7 +89,7 @@ pub(super) const fn route(member: &Member) -> TokenRoute {
 /// Returns the resource that an entry of `zones` or `buckets` refers to.
 pub(super) fn referenced<'m>(member: &'m Member, list: &str, index: usize) -> Option<&'m Resource> {
     let field = format!("{list}[{index}].{}Ref", list.trim_end_matches('s'));
-    Some(member.references.get(field.as_str())?.found()?)
+    Some(member.related.references.get(field.as_str())?.found()?)
 }
 
 /// A right in the spec.

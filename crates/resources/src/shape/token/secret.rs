@@ -74,7 +74,7 @@ pub(super) fn stored(member: &Member) -> Option<Stored<'_>> {
 }
 
 fn stored_in(member: &Member, key: Key) -> Option<Stored<'_>> {
-    let existing = member.kept.get(&key)?.found()?;
+    let existing = member.stored.kept.get(&key)?.found()?;
     if !is_own(member, existing) {
         return None;
     }
@@ -128,13 +128,13 @@ pub(super) fn restore_s3_keys(member: &Member, stored: &Stored<'_>) -> Result<Op
 
 /// Returns true if the member's object is the token in its Secret, and the status still has another.
 pub(crate) fn has_unrecorded_token(member: &Member) -> bool {
-    let live = member.live.seen().and_then(|token| token["id"].as_str());
+    let live = member.cloudflare.live.seen().and_then(|token| token["id"].as_str());
     stored(member).is_some_and(|stored| Some(&*stored.receipt.id) == live && live != member.recorded_id())
 }
 
 /// Plans the delete of a Secret whose tokens are revoked.
 pub(super) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
-    for key in member.kept.keys() {
+    for key in member.stored.kept.keys() {
         if let Some(existing) = secret(member, key)?
             && is_own(member, existing)
             && !existing.secret.is_deleting()

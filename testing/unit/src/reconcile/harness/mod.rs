@@ -285,7 +285,7 @@ impl World {
         for object in self.objects.clone() {
             let mut member = self.member(kind, serde_json::from_value(object).unwrap());
             let id = MemberId::new(kind, member.object.key());
-            member.sharers = self.sharers(kind);
+            member.related.sharers = self.sharers(kind);
             if let Some(external) = kind.external_id(&member.object).filter(|_| kind.identity.claims) {
                 let recorded = member.object.status_str(kind.identity.status) == Some(external);
                 let claim = Claim {
@@ -350,23 +350,23 @@ impl World {
             let lookup = if exists { Lookup::Found(Arc::new(found)) } else { Lookup::Missing };
             match reference.kind {
                 "Tunnel" => self.tunnel_of(&mut member, reference.field, &account),
-                _ => drop(member.references.insert(reference.field.into(), lookup)),
+                _ => drop(member.related.references.insert(reference.field.into(), lookup)),
             }
         }
-        member.account =
+        member.related.account =
             Lookup::Found(Arc::new(if kind.secret.is_some() { member.object.clone() } else { account }));
         Arc::make_mut(&mut member.settings).skips_deletion_guards = true;
-        member.namespace = Lookup::Found(self.namespace_labels.clone());
-        member.credential = match (&self.secret, kind.secret) {
+        member.related.namespace = Lookup::Found(self.namespace_labels.clone());
+        member.token.credential = match (&self.secret, kind.secret) {
             (None, Some(_)) => Credential::SecretMissing(secret.clone()),
             _ => Credential::Usable(CredId::new(&secret, "CF_API_TOKEN")),
         };
-        member.has_placeholder = self.placeholder;
-        member.dependents.clone_from(&self.dependents);
-        member.tenants.clone_from(&self.tenants);
+        member.token.has_placeholder = self.placeholder;
+        member.users.dependents.clone_from(&self.dependents);
+        member.users.tenants.clone_from(&self.tenants);
         member.newest = self.age.map(|age| self.now() - jiff::SignedDuration::from_secs(age));
         for key in [issued_secret::wanted(&member), issued_secret::recorded(&member)].into_iter().flatten() {
-            member.kept.insert(key.clone(), self.kept(&key));
+            member.stored.kept.insert(key.clone(), self.kept(&key));
         }
         for key in [protection::referenced(&member), protection::recorded(&member)].into_iter().flatten() {
             let secret = self.secret.clone().map_or(Lookup::Missing, |finalizers| {
@@ -376,7 +376,7 @@ impl World {
                 secret.metadata.finalizers = finalizers;
                 Lookup::Found(secret)
             });
-            member.secrets.insert(key, SecretMetadata { secret, shared: false });
+            member.token.secrets.insert(key, SecretMetadata { secret, shared: false });
         }
         member
     }

@@ -31,8 +31,8 @@ impl World {
                 return (id, Lookup::Unknown("its cached copy cannot be read".to_owned()));
             }
             let mut member = self.member(kind, serde_json::from_value(sharer.object.clone()).unwrap());
-            member.dependents.clone_from(&sharer.dependents);
-            match (sharer.account.as_deref(), &mut member.account) {
+            member.users.dependents.clone_from(&sharer.dependents);
+            match (sharer.account.as_deref(), &mut member.related.account) {
                 (Some("missing"), account) => *account = Lookup::Missing,
                 (Some("unknown"), account) => *account = Lookup::Unknown("no answer".to_owned()),
                 (Some(other), Lookup::Found(account)) => {
@@ -55,7 +55,7 @@ impl World {
             account.metadata.name = "other".to_owned();
             account.spec["accountID"] = json!(other);
         }
-        member.references.insert(field.into(), tunnel);
-        member.accounts.insert(field.into(), Lookup::Found(Arc::new(account)));
+        member.related.references.insert(field.into(), tunnel);
+        member.related.accounts.insert(field.into(), Lookup::Found(Arc::new(account)));
     }
 }

@@ -46,7 +46,8 @@ fn applies(snapshot: &Snapshot, member: &Member) -> bool {
 /// Returns the member's object as the spec would make it, and as it is. The second is null until the member has one.
 fn states(reads: &Reads<'_>, desired: &Desired) -> (Value, Value) {
     let Reads { snapshot, member, context, .. } = *reads;
-    let Some(live) = member.live.seen().filter(|live| member.kind.id_of(live) == member.label()) else {
+    let Some(live) = member.cloudflare.live.seen().filter(|live| member.kind.id_of(live) == member.label())
+    else {
         return (desired.body.clone(), Value::Null);
     };
     let applied = snapshot.memory.applied.get(&member.id()).map_or(&[][..], Vec::as_slice);
@@ -155,7 +156,7 @@ enum Warning {
 fn warning(snapshot: &Snapshot, member: &Member) -> Option<Warning> {
     let context = applies(snapshot, member).then(|| context::for_apply(member))?.ok()?;
     let mut reads = Reads::new(snapshot, member, &context);
-    let facts = origins::read(&mut reads, member.live.seen()?, &Value::Null);
+    let facts = origins::read(&mut reads, member.cloudflare.live.seen()?, &Value::Null);
     match reads.failed {
         Some(hold) if matches!(hold.reason, Reason::APIError | Reason::RateLimited) => {
             Some(Warning::Unread(hold.message))

@@ -40,8 +40,9 @@ pub(super) fn ensure_may_override(
     is_served: bool,
 ) -> Result<(), Hold> {
     let ApplyTask { snapshot, member, context, .. } = *task;
-    let live =
-        Vec::from_iter(facts.records.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
+    let live = Vec::from_iter(
+        facts.records.iter().filter_map(|item| parse_record(item, &member.related.bound_claims)),
+    );
     let parent = member.kind.parent().and_then(|parent| context.parents.get(parent.field));
     let name = canonical(parent.map_or("", |zone| text(&zone.spec, "name")));
     let zone = Zone { id: context.parent.to_owned(), name };
@@ -110,7 +111,8 @@ pub(super) fn objection_to_tunnel(reads: &mut Reads<'_>, balancer: &Value) -> Op
 
 /// Says which DNSRecord of another namespace the member would override. That is refused even while hosts are shared.
 fn foreign_record(member: &Member, records: &[&LiveRecord]) -> Option<String> {
-    let mut managers = records.iter().filter_map(|record| holder(member.bound_claims.get(&record.id)?));
+    let mut managers =
+        records.iter().filter_map(|record| holder(member.related.bound_claims.get(&record.id)?));
     let other = managers.find(|manager| manager.key.namespace != *member.object.metadata.namespace)?;
     Some(format!("{other} has this name; put both into one namespace"))
 }
