@@ -1,10 +1,10 @@
-//! Cloudflare API types and protocol logic, without I/O: requests, response parsing, error classification, pagination
-//! and client-side rate limiting.
+//! The protocol of Cloudflare's API, without I/O: what a request looks like, what a response means, and when a call may be sent.
 //!
-//! This crate opens no sockets, reads no clock, never sleeps and does not depend on Kubernetes. Time is passed in as an
-//! argument: a `jiff::Timestamp` for response headers, and a `Duration` since process start for rate limiting. The
-//! caller sends the requests and decides on retries. It must not retry a non-idempotent request without first checking
-//! whether the earlier attempt took effect.
+//! Start in [`request`]. [`envelope`] parses the response, [`error`] decides which sort of error it is, and [`page`] whether a list
+//! is complete. [`budget`] keeps a token within its rate limit.
+//!
+//! This crate opens no socket, reads no clock and knows nothing of Kubernetes. The caller passes in the time, sends the requests
+//! and decides on retries. It must not repeat a create before it has checked whether the first one took effect.
 
 pub mod budget;
 pub mod dns;

@@ -1,7 +1,10 @@
-//! The library behind the `kflare` binary: command-line parsing, the [`commands`], and the modules that they share.
+//! The library behind the `kflare` binary. It decides what each command reads, what it prints and how it exits.
 //!
-//! The commands do not decide what to write to Cloudflare. The engines decide that, and the `operator` crate
-//! carries it out.
+//! Start in [`command_line`], which parses the arguments and calls one module of [`commands`]. The other modules are what the
+//! commands share: `manifest` reads files, `cluster` and `cloudflare` read the two APIs, and [`output`] prints.
+//!
+//! The commands do not decide what is written for a manifest. `kflare plan` asks the same engines as the operator, through
+//! `preview`, and `diagnosis` asks the crate `trace` for the verdict on a host.
 
 // These macros panic if their stream is closed.
 #![cfg_attr(not(test), warn(clippy::print_stderr, clippy::print_stdout))]

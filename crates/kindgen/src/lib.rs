@@ -1,8 +1,10 @@
-//! Code generator for kflare's custom resources. From the kind tables (`kinds/*.toml`, one file per kind) it generates
-//! Rust metadata, CRDs, RBAC, the Helm chart's data, sample manifests and reference pages.
+//! Generates what follows from the kind tables, `kinds/*.toml`: Rust, CRDs, RBAC, the chart's data, samples and reference pages.
+//! It also decides whether a table is consistent, and which promises each kind is tested for.
 //!
-//! Run it with `cargo xtask codegen`. It is not linked into the kflare binary, and never contacts a cluster or
-//! Cloudflare.
+//! Start in [`Project`], which loads the tables and has `check` judge them. `stages` has one module for each sort of output, and
+//! [`promises`] derives the scenarios.
+//!
+//! Run it with `cargo xtask codegen`. It is not linked into the kflare binary, and never contacts a cluster or Cloudflare.
 
 mod check;
 mod error;

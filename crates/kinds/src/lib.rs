@@ -1,6 +1,11 @@
-//! Defines kflare's custom resource kinds: their generated descriptions ([`Kind`]) and CRDs, and the hooks that
-//! hold kind-specific logic. Also has the well-known names, condition reasons and Cloudflare limits, and a model of how
-//! cloudflared validates a tunnel configuration. This crate does no I/O and has no reconcile logic.
+//! Says what each of kflare's kinds is: its fields, its routes at Cloudflare, and how a spec becomes a request. It does no I/O,
+//! and knows nothing of reconciles.
+//!
+//! Most of that is data, generated from `kinds/*.toml`. Start with the table of a small kind, such as `kinds/queue.toml`, and with
+//! [`Kind`] in [`table`], which is its form in Rust. [`hooks`] has the code for what a table cannot say.
+//!
+//! [`names`] has every annotation, label and other name that users see, and [`Reason`] every reason of a condition. [`cloudflared`]
+//! validates a tunnel's rules as cloudflared does.
 
 pub mod address;
 pub mod cloudflared;

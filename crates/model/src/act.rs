@@ -44,7 +44,7 @@ impl fmt::Display for CredId {
     }
 }
 
-/// The result of [`decide`](crate::decide()): the next writes for a unit, if any.
+/// The result of `resources::decide`: the next writes for a unit, if any.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Decision {
     /// This reconcile has nothing left to write.

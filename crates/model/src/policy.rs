@@ -1,5 +1,5 @@
 //! Parses the annotations that pause a resource and set its management, adoption and deletion policies. The
-//! [`decide`](mod@crate::decide) module acts on them.
+//! `resources::decide` module acts on them.
 
 use kinds::table::Lifecycle;
 use kinds::{Kind, Reason, Resource, names};

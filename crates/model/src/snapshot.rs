@@ -1,6 +1,6 @@
 //! Defines [`Snapshot`], the Kubernetes and Cloudflare state that is the input of one reconcile.
 //!
-//! The operator fills in the Kubernetes state, and [`observe`](crate::observe) adds the API responses. The snapshot
+//! The operator fills in the Kubernetes state, and `resources::observe` adds the API responses. The snapshot
 //! distinguishes an object that is known to be absent from one that could not be read, so that a failed read is never
 //! mistaken for a deletion.
 

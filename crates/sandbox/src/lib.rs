@@ -1,7 +1,10 @@
-//! In-memory simulations of the Kubernetes API and the Cloudflare API: two tower services that share one clock.
+//! In-memory simulations of the Kubernetes API and the Cloudflare API. They decide how each API answers, faults included.
 //!
-//! This crate imports nothing else from the workspace. It is written from the behaviour of the two real APIs, so that
-//! it tests kflare independently and does not repeat kflare's mistakes.
+//! Start in [`kubernetes`] or [`cloudflare`]. Each is a tower service, and both share one [`clock`]. [`fault`] makes a request fail,
+//! and [`serve`] puts a simulation on a loopback port.
+//!
+//! This crate imports nothing else from the workspace. It is written from the behaviour of the two real APIs, so that it does not
+//! repeat kflare's mistakes.
 
 pub mod clock;
 pub mod cloudflare;

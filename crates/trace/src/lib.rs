@@ -1,37 +1,10 @@
-//! Follows a request from the zone to the Service, and says what a visitor gets and who may enter.
+//! Follows a request from the zone to the Service, and decides what a visitor gets and who may enter. It never decides a write.
 //!
-//! The metrics, `kflare status`, `kflare check`, `kflare plan` and `kflare sandbox --once` all ask [`follow`]. It never decides a write.
+//! The metrics, `kflare status`, `check`, `plan` and `sandbox --once` all get their verdict on a host from here, so they agree.
+//! [`declared`] collects the [`Facts`] from the cluster, [`live`] adds what was just read from Cloudflare, and [`follow`] passes
+//! each request of a host through them.
 //!
-//! # Words
-//!
-//! | Word | Meaning |
-//! | --- | --- |
-//! | Request | A path that stands for all requests of a host that are treated alike |
-//! | Way | The steps that all requests of a host share: the zone, the records or the load balancer, and the tunnel |
-//! | Link | One step of one request, with its health. A [`Trace`] is the links of one request |
-//! | Outage | A health with which visitors get an error. A host is *down* if one of its links has one |
-//! | Doubt | A suspected outage. It is a warning, which the user can settle |
-//! | Site | A Worker, a Pages project or a bucket. Each open address that Cloudflare gives to it is a host |
-//! | Declared, live | Known from the cluster, or just read from Cloudflare |
-//! | Notice, report | A Warning about a route that follows from its manifest, or that the operator has published |
-//! | Unserved | An object that names a host, but has no rule for what it asks |
-//!
-//! # Flow
-//!
-//! 1. [`ResourceFacts`] reduces one resource to what the trace needs. The operator keeps these in its cache.
-//! 2. [`declared`] combines them with the routes and their Warnings into [`Facts`], indexed by hostname.
-//! 3. The `tracer` passes each request through the `zone` or its `customer`'s hostname, the `balancer` or the `dns` records, the `login`, the `worker` routes and
-//!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten` and the `login_gap` of its site, and gives the verdict on the host.
-//! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
-//!    [`HostChecks`], whose result returns to step 2. An [`Edit`] follows each host before and after a dry run.
-//!    [`Targets`] chooses the URLs that a real request can confirm.
-//! 5. The [`People`] of each path say whether its login admits an address. [`Logins`] asks that of all hosts.
-//!
-//! # Guarantees
-//!
-//! - Only a request decides. A Warning about a manifest takes no host down by itself: the request that it is about is followed.
-//! - No result depends on the text of a message. What is unknown is neither down nor protected.
-//! - The work for a host is proportional to its paths, and a limit that is reached gives a warning.
+//! Start in `follow.rs`, which explains the words, the flow and the guarantees. Then read `tracer.rs` for the steps of one request.
 
 #![allow(missing_docs, reason = "a comment would often only repeat the name")]
 

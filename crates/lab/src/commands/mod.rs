@@ -25,7 +25,6 @@ enum Command {
 }
 
 /// Parses the command line, runs the command and returns its exit code.
-#[must_use]
 pub fn main() -> ExitCode {
     // The clients of real API servers take the process's default provider.
     operator::tls::provider().install_default().expect("no other provider is installed");
