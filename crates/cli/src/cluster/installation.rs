@@ -8,10 +8,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use anyhow::{Context, bail};
+use anyhow::Context;
 use clap::Args;
 use k8s_openapi::api::apps::v1::Deployment;
-use kinds::{Key, names};
+use kinds::Key;
 use kube::Client;
 use model::message::listed;
 use operator::Config;
@@ -22,14 +22,13 @@ use routing::types::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use super::ClusterError;
 pub(crate) use super::deployment::Secrets;
 use super::deployment::{self, Environment, key};
+use super::selection::{LEASE, select, selecting_flags};
 use crate::flags::operator_flags::variable;
 use crate::flags::scope::namespace;
 use crate::flags::{Controller, IngressArguments, Overrides, RunArguments, ScopeArguments, Values};
 
 const DEFAULT_NAMESPACE: &str = "kflare-system";
 
-// The IDs of flags in clap.
-const LEASE: &str = "leader_election_id";
 const TUNNEL_NAME: &str = "cloudflare_tunnel_name";
 const ACCOUNT: &str = "cloudflare_account";
 const NAMESPACE: &str = "namespace";
@@ -359,35 +358,6 @@ pub(crate) async fn controller_names(
 fn namespace_variable(overrides: &Overrides) -> Option<String> {
     let name = namespace(&overrides.of_run.get(NAMESPACE)?.concat()).ok()?;
     (name != DEFAULT_NAMESPACE).then_some(name)
-}
-
-fn lease_in(flags: &Values) -> String {
-    let name = flags.get(LEASE).and_then(|it| it.first()).map(|it| it.trim());
-    name.filter(|it| !it.is_empty()).unwrap_or(names::LEASE).to_owned()
-}
-
-fn lease_of(deployment: &Deployment) -> String {
-    lease_in(&Environment::plain(deployment).flags(deployment).unwrap_or_default())
-}
-
-fn selecting_flags(deployment: &Deployment) -> String {
-    let lease = Some(lease_of(deployment))
-        .filter(|it| it != names::LEASE)
-        .map(|it| format!(" --leader-election-id {it}"));
-    format!("--namespace {}{}", key(deployment).namespace, lease.unwrap_or_default())
-}
-
-/// Operators in one namespace differ in their Lease.
-fn select(mut found: Vec<Deployment>, given: &Values, is_exact: bool) -> anyhow::Result<Option<Deployment>> {
-    let wanted = lease_in(given);
-    if is_exact || wanted != names::LEASE || found.iter().any(|it| lease_of(it) == wanted) {
-        found.retain(|it| lease_of(it) == wanted);
-    }
-    if found.len() > 1 {
-        let choices = Vec::from_iter(found.iter().map(selecting_flags)).join(", or ");
-        bail!("the cluster has several operators: select one with {choices}");
-    }
-    Ok(found.pop())
 }
 
 /// One operator, as `kflare check` and `kflare status` see it.

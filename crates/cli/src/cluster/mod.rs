@@ -16,6 +16,7 @@ pub(super) mod list;
 pub(super) mod open_zones;
 mod own_namespaces;
 mod preflight;
+mod selection;
 pub(super) mod snapshot;
 pub(super) mod sources;
 

@@ -147,7 +147,8 @@ fn what_was_made_changed_and_deleted_is_in_the_next_list() {
     let config = Config::new(Arc::new(|| Timestamp::UNIX_EPOCH));
     let shared = shared(World::default(), &config);
     let live = json!({"id": "changed", "ttl": 1});
-    snapshot.members.get_mut(&member()).unwrap().cloudflare.live = Observed::Seen(live, Timestamp::UNIX_EPOCH);
+    snapshot.members.get_mut(&member()).unwrap().cloudflare.live =
+        Observed::Seen(live, Timestamp::UNIX_EPOCH);
     let call = || Call::new(Method::Post, "/zones", &[]).unwrap();
     for write in [
         Write::Create(json!({"name": "made"})),

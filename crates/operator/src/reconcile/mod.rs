@@ -221,8 +221,11 @@ impl<'c> Reconcile<'c> {
 
     /// Gives each member that can make requests the ownership registry of its account.
     async fn load_registries(&mut self) {
-        for member in
-            self.snapshot.members.values_mut().filter(|it| matches!(it.token.credential, Credential::Usable(_)))
+        for member in self
+            .snapshot
+            .members
+            .values_mut()
+            .filter(|it| matches!(it.token.credential, Credential::Usable(_)))
         {
             let Some(account) = account_id(member).map(str::to_owned) else { continue };
             if let Some(registrar) = &self.context.registrar {
