@@ -5,7 +5,6 @@
 use kinds::hooks::domain_name::is_below;
 use kinds::names::DELETION_POLICY;
 use kinds::names::connector::PREDECESSOR;
-use kinds::names::ingress::disables_dns;
 use kinds::names::routing::TUNNEL_DOMAIN;
 use kinds::{Reason, Resource};
 use model::dns::{LiveRecord, parse_records, tunnel_target};
@@ -21,6 +20,7 @@ use crate::source::RouteSource;
 use crate::tunnel::live::{LiveRule, RuleOfPath, namespace_of};
 use crate::tunnel::rules::{live_rules, summary};
 use crate::types::Notice;
+use crate::types::sources::key::disables_dns;
 
 /// The ways to remove a rule or record of a tunnel that kflare has not taken.
 const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configuration if all of the tunnel's rules are this cluster's";

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinds::json::as_items;
 use kinds::names::gateway::ADOPT_HOSTS;
-use kinds::names::ingress::forms;
 use kinds::names::{ACCESS, LOGIN, MANAGEMENT_POLICY, PAUSED, PUBLIC};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
@@ -23,6 +22,7 @@ use crate::source::interface::Inputs;
 use crate::source::{Topology, annotations, restriction};
 use crate::types::https::{HttpsCause, HttpsRequest};
 use crate::types::notice::Severity::{Advisory, Blocking};
+use crate::types::sources::key::forms;
 use crate::types::{
     Assignment, Exposed, Exposure, FAILED, HoldReason, Notice, Options, OriginSettings, PathOutcome,
     PathReport, Precedence, Reach, Role, RouteState, SERVICE, Selection, Watched, is_frozen, is_observed,

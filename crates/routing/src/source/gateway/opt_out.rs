@@ -2,10 +2,10 @@
 
 use kinds::Resource;
 use kinds::hooks::external_dns::PREFIXES;
-use kinds::names::ingress::forms;
 use kinds::names::routing::DISABLE_DNS_MANAGEMENT;
 
 use crate::types::OptOut;
+use crate::types::sources::key::forms;
 
 /// Whether a key may belong to an [`OptOut::Foreign`].
 pub(crate) fn is_relevant(key: &str) -> bool {
