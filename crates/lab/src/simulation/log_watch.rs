@@ -40,19 +40,21 @@ pub(super) fn watched<T>(work: impl FnOnce() -> T) -> (T, bool) {
 
 #[cfg(test)]
 mod tests {
+    use harness::world::TOKEN;
+
     use super::*;
 
     #[test]
     fn a_secret_in_a_log_is_noticed() {
-        assert!(!watched(|| tracing::info!("all is well")).1);
-        assert!(watched(|| tracing::debug!(token = harness::world::TOKEN, "sent")).1);
-        assert!(watched(|| tracing::trace!(token = harness::world::TOKEN, "sent")).1);
+        assert!(!watched(|| tracing::info!(target: "operator", "all is well")).1);
+        assert!(watched(|| tracing::debug!(target: "operator", token = TOKEN, "sent")).1);
+        assert!(watched(|| tracing::trace!(target: "operator", token = TOKEN, "sent")).1);
     }
 
     /// Libraries log headers and bodies at their lower levels, whatever level kflare is set to.
     #[test]
     fn what_libraries_say_below_warnings_is_not_logged() {
-        let text = harness::world::TOKEN;
+        let text = TOKEN;
         assert!(!watched(|| tracing::trace!(target: "hyper::proto::h1", "{text}")).1);
         assert!(!watched(|| tracing::debug!(target: "h2::codec::framed_write", "{text}")).1);
         assert!(!watched(|| tracing::info!(target: "rustls::client", "{text}")).1);
@@ -60,7 +62,7 @@ mod tests {
 
     #[test]
     fn an_answer_that_kubernetes_client_cannot_read_is_not_logged() {
-        let text = harness::world::TOKEN;
+        let text = TOKEN;
         assert!(!watched(|| tracing::warn!(target: "kube_client::client", "{text}")).1);
         assert!(watched(|| tracing::warn!(target: "kube_client::client::tls", "{text}")).1);
     }
