@@ -12,8 +12,10 @@ use crate::flags::Values;
 pub(super) const LEASE: &str = "leader_election_id";
 
 fn lease_in(flags: &Values) -> String {
-    let name = flags.get(LEASE).and_then(|it| it.first()).map(|it| it.trim());
-    name.filter(|it| !it.is_empty()).unwrap_or(names::LEASE).to_owned()
+    match flags.get(LEASE).and_then(|values| values.first()) {
+        Some(name) if !name.trim().is_empty() => name.trim().to_owned(),
+        _ => names::LEASE.to_owned(),
+    }
 }
 
 fn lease_of(deployment: &Deployment) -> String {
@@ -21,10 +23,12 @@ fn lease_of(deployment: &Deployment) -> String {
 }
 
 pub(super) fn selecting_flags(deployment: &Deployment) -> String {
-    let lease = Some(lease_of(deployment))
-        .filter(|it| it != names::LEASE)
-        .map(|it| format!(" --leader-election-id {it}"));
-    format!("--namespace {}{}", key(deployment).namespace, lease.unwrap_or_default())
+    let (namespace, lease) = (key(deployment).namespace, lease_of(deployment));
+    if lease == names::LEASE {
+        format!("--namespace {namespace}")
+    } else {
+        format!("--namespace {namespace} --leader-election-id {lease}")
+    }
 }
 
 /// Operators in one namespace differ in their Lease.
@@ -34,8 +38,8 @@ pub(super) fn select(
     is_exact: bool,
 ) -> anyhow::Result<Option<Deployment>> {
     let wanted = lease_in(given);
-    if is_exact || wanted != names::LEASE || found.iter().any(|it| lease_of(it) == wanted) {
-        found.retain(|it| lease_of(it) == wanted);
+    if is_exact || wanted != names::LEASE || found.iter().any(|operator| lease_of(operator) == wanted) {
+        found.retain(|operator| lease_of(operator) == wanted);
     }
     if found.len() > 1 {
         let choices = Vec::from_iter(found.iter().map(selecting_flags)).join(", or ");
